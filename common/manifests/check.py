@@ -13,6 +13,7 @@ from common.kube.resource import Resource
 from common.manifests.document import Document, Finding, Position, value_at
 from common.manifests.near_miss import near_miss
 from common.manifests.predecessors import predecessor
+from common.resources.class_merge import is_schedule_override
 from common.resources.class_meta import named_class, recorded_origin
 from common.resources.class_record import stored_record
 from common.resources.fields import Embedded, EmbeddedList, Label, ObjectName
@@ -125,11 +126,19 @@ def _spec(document: Document, kind: Kind, may_have_class: bool = False) -> Itera
             yield document.finding(field, field, f"Has no effect ({why or 'not listed'})", error=False)
     is_partial = _is_partial(document, kind, may_have_class)
     for fault in find_faults({} if spec is None else spec, kind.spec, ("spec",)):
-        if is_partial and (fault.contradiction or (fault.missing and fault.path[:-1] == ("spec",))):
+        if is_partial and (fault.contradiction or (fault.missing and _may_inherit(document, fault.path[:-1]))):
             continue  # the operator judges the spec with its defaults
         is_accepted = fault.warning or (fault.unknown and kind.preserve_unknown)
         reason = "" if fault.warning or fault.unknown else "InvalidSpec"  # the operator cannot decode the spec
         yield document.finding(fault.path, fault.field, fault.message, error=not is_accepted, reason=reason)
+
+
+def _may_inherit(document: Document, path: FieldPath) -> bool:
+    """Whether a class can supply the required fields of the mapping at a path."""
+    match path:
+        case ("spec", "snapshots", int(index)) | ("spec", "snapshots", int(index), "copy"):
+            return is_schedule_override(document.object["spec"]["snapshots"][index])
+    return path == ("spec",)
 
 
 def _is_partial(document: Document, kind: Kind, may_have_class: bool) -> bool:

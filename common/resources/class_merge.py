@@ -74,7 +74,7 @@ def merge_schedules(defaults: list[Any], own: list[Any]) -> list[Any]:
 
     The class's other schedules then stay. A list in which each has its own destination replaces the class's.
     """
-    if not any(map(_is_override, own)):
+    if not any(map(is_schedule_override, own)):
         return own
     names = [one.get("name") for one in own if isinstance(one, dict)]
     merged = [
@@ -84,7 +84,8 @@ def merge_schedules(defaults: list[Any], own: list[Any]) -> list[Any]:
     return merged + added if all(names.count(name) == 1 for name in names) else own
 
 
-def _is_override(schedule: object) -> bool:
+def is_schedule_override(schedule: object) -> bool:
+    """Whether a cluster's schedule changes one of its class."""
     return isinstance(schedule, dict) and schedule.get("destination") is None
 
 
@@ -93,7 +94,7 @@ def _is_namesake(schedule: object, default: JsonMapping) -> bool:
 
 
 def _overridden(default: JsonMapping, own: JsonDict) -> JsonDict:
-    return _merged(ClassSupport(), default, own, f"{SCHEDULES}[].") if _is_override(own) else own
+    return _merged(ClassSupport(), default, own, f"{SCHEDULES}[].") if is_schedule_override(own) else own
 
 
 def _is_atomic(name: str, path: str) -> bool:

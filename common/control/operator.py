@@ -36,6 +36,9 @@ lazy from common.storage.backends.records import OpenRecords
 class World:
     """The caches that observe reads. Informers fill them, or files do under `plan`."""
 
+    open_records: OpenRecords | None = None
+    """Replaces the storage of the classes' backups in a simulation."""
+
     def __init__(
         self,
         kinds: Sequence[Kind],
@@ -67,8 +70,6 @@ class World:
         """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None
         """Reads single objects that are not worth a watch; None when offline."""
-        self.open_records: OpenRecords | None = None
-        """Replaces the storage of the classes' backups in a simulation."""
         self.registry = Registry()
         """The registry mirror and pull secrets that the operator is configured with."""
         self.monitor_labels: dict[str, str] = {}

@@ -16,9 +16,11 @@ def offer_secrets(team):
     offer(team, "root", "encryption", {"key.txt": str(x25519.Identity.generate())})
 
 
-def apply_class(team, schedules=(HOURLY,), **fields):
+def apply_class(team, schedules=(HOURLY,), destination=AZURE, **fields):
     encryption = {} if team.name == "elasticsearch" else {"clientEncryption": {"secretName": "root"}}
-    team.apply_class(defaults={"snapshots": list(schedules)}, backups={"destination": AZURE} | encryption, **fields)
+    team.apply_class(
+        defaults={"snapshots": list(schedules)}, backups={"destination": destination} | encryption, **fields
+    )
 
 
 def stored(team):

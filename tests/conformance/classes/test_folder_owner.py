@@ -20,7 +20,7 @@ from tests.conformance.classes.backed_up import (
     prefix,
     stored,
 )
-from tests.conformance.classes.test_backups import operator_namespace
+from tests.conformance.classes.test_backups import AZURE, operator_namespace
 
 __all__ = ["operator_namespace"]
 
@@ -137,3 +137,16 @@ def test_an_upgrade_takes_no_access_away_until_a_class_decides(team):
     give_to_other(team, decided=True)
     team.scenario.wait(NEXT_CHECK_SECONDS)
     assert granted(team)[0] != TOKEN
+
+
+def test_staging_opens_once_its_class_has_another_destination(team):
+    give_to_other(team)
+    offer_secrets(team)
+    apply_class(team)
+    team.apply()
+    assert team.condition("BackupAccessGranted") == "False FolderTaken"
+
+    apply_class(team, destination=AZURE | {"prefix": "staging"})
+    assert team.scenario.wait(1800, lambda: is_open(team))
+    team.scenario.wait(NEXT_CHECK_SECONDS)
+    assert (team.condition("BackupAccessGranted"), owner(team)) == ("True CredentialsIssued", OTHER)

@@ -160,14 +160,16 @@
   text: A cluster that waits for its [class](../classes.md) has these reasons in `Accepted`, and one that runs has them in
     `ClassApplied`.
   entries:
-    AwaitingClass: The defaults of the class are not recorded yet. | Check that the operator runs, and that the CRD has a
-      status subresource.
+    AwaitingClass: The defaults of the class are not recorded yet, or a default class is expected. | If it lasts, check
+      that the operator runs, and that the CRD has a status subresource.
     ClassNotFound: The class does not exist. | Create it, or name another one.
     ClassInvalid: The class is invalid. | Ask its owner to correct what the message names.
     ClassUnreadable: The operator may not read classes, or the namespace whose labels a class selects. | Apply the CRDs
       and the cluster-wide RBAC rules of this release.
     NamespaceNotSelected: The `namespaceSelector` of the class does not select the cluster's namespace. | Name another
       class, or ask its owner to select the namespace.
+    DefaultClassMissed: The cluster has no backups, because it started without the default class. | Name that class, or set
+      the class to an empty string.
     ClassLimitExceeded: The spec breaks a limit of its class. | Change the field that the message names.
     RevisionCurrent: The cluster has the current revision of its class.
     RevisionPending: The class has a revision that has not reached the cluster yet.
@@ -436,6 +438,8 @@
     ClassSecretUnusable: A Secret that the class names has the wrong entries. | Ask the owner of the class to correct it.
     CredentialsNotConfined: The credentials would reach the backups of other namespaces, so they are withheld. | Ask the
       owner of the class to check the bucket policy, and that the server enforces the policy of the credentials.
+    FolderTaken: The folder of the namespace belongs to another Kubernetes cluster, or may. | Ask the owner of the class to use
+      another destination here, or to [hand the folders over](../class-backups.md#hand-the-folders-to-another-kubernetes-cluster).
     RootKeyRemoved: A key of this namespace could not be derived again if the namespace were lost. | Ask the owner of the
       class to [add the earlier root key](../class-backups.md#rotate-the-root-key) again.
 - title: Class rollouts

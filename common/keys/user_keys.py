@@ -140,6 +140,13 @@ RESTORE_FROM = setting(
     "What a [new server starts from](../disaster-recovery.md), such as `optional` or `{empty: Once}`.",
     fields=("restoreFrom",),
 )
+SNAPSHOTS = setting(
+    "snapshots",
+    ["Prometheus"],
+    ValueType.TEXT,
+    "Changes settings of the schedules of the server's class, such as `[{name: hourly, retention: {maxAge: 90d}}]`.",
+    fields=("snapshots",),
+)
 RECOVERY_OBJECTIVES = setting(
     "recovery-objectives",
     ["Prometheus"],

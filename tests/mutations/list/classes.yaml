@@ -5,6 +5,34 @@
     after: "if False:\n        return \"\""
   caught_by: tests/unit/common/features/classes/test_choice.py::test_only_a_new_cluster_gets_the_default_class
 
+- name: A manifest that arrives just before the default class starts without it
+  edits:
+  - file: common/features/classes/choice.py
+    before: 'if chosen is None and observed.expects_class:'
+    after: 'if False:'
+  caught_by: tests/conformance/classes/test_missed_class.py::test_a_manifest_that_arrives_just_before_the_default_class_gets_it
+
+- name: A namespace without its label starts empty beside its backups
+  edits:
+  - file: common/features/classes/choice.py
+    before: 'if history:'
+    after: 'if False:'
+  caught_by: tests/conformance/classes/test_missed_class.py::test_a_namespace_without_its_label_stays_closed_beside_its_backups
+
+- name: Staging gets the folder of production
+  edits:
+  - file: common/features/classes/backups/delivery.py
+    before: 'if owner is not None and owner.kubernetes_cluster == claimant.kubernetes_cluster:'
+    after: 'if owner is not None:'
+  caught_by: tests/conformance/classes/test_folder_owner.py::test_staging_gets_nothing_of_a_folder_until_the_class_names_it
+
+- name: A former owner with an outdated class takes its folders back
+  edits:
+  - file: common/features/classes/backups/owner.py
+    before: 'if claimant.is_named and claimant.decision_id not in used:'
+    after: 'if claimant.is_named:'
+  caught_by: tests/conformance/classes/test_folder_owner.py::test_the_former_owner_stops_writing_although_its_own_class_still_names_it
+
 - name: A namespace uses a class that does not select it
   edits:
   - file: common/features/classes/choice.py

@@ -76,6 +76,7 @@ def observe_search(
         predecessor_exists=exists,
         reported=_reported(resource),
         recent=young and not world.offline,
+        has_class=resource.class_record is not None and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )

@@ -124,7 +124,8 @@ def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, 
     has_data = origin == "data" or search.inherits_data
     if not has_data and _started_empty(search):
         return Condition(EARLIER_BACKUPS_IGNORED, "False", STARTED_EMPTY, "The cluster started empty on request")
-    if reported is None and not (search.locations and (search.recent or search.jobs)):
+    is_due = search.recent or (search.has_class and search.empty_start is None)
+    if reported is None and not (search.locations and (is_due or search.jobs)):
         return None
     dismissed = search.dismissed
     if reported is not None and reported.status == "True" and not dismissed:

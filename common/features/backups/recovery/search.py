@@ -163,6 +163,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     reported: Condition | None = None
     recent: bool = False
     """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
+    has_class: bool = False
+    """Whether it has a class. One that missed its class gets the schedules at any age, and must search then."""
     previewed: bool = False
     """Whether the resource is only a manifest. Its plan shows what happens if the search finds nothing."""
     inherits_data: bool = False

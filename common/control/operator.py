@@ -30,10 +30,14 @@ from common.resources.kind import CustomResource, Kind
 from common.workload.names import MANAGED_BY_LABEL
 from common.workload.registry import Registry
 from common.workload.rehearsal_copy import is_rehearsal_copy
+lazy from common.storage.backends.records import OpenRecords
 
 
 class World:
     """The caches that observe reads. Informers fill them, or files do under `plan`."""
+
+    open_records: OpenRecords | None = None
+    """Replaces the storage of the classes' backups in a simulation."""
 
     def __init__(
         self,

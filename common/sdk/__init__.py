@@ -146,6 +146,7 @@ lazy from common.control.operator import StateObjects as StateObjects
 lazy from common.control.plan import Action as Action
 lazy from common.control.spec.retained import BackupLimits as BackupLimits
 lazy from common.features.backups.api import AzureBlob as AzureBlob
+lazy from common.features.backups.api import BackupLocation as BackupLocation
 lazy from common.features.backups.api import BackupVolume as BackupVolume
 lazy from common.features.backups.api import ClientEncryption as ClientEncryption
 lazy from common.features.backups.api import CopySchedule as CopySchedule
@@ -158,10 +159,12 @@ lazy from common.features.backups.api import SnapshotSchedule as SnapshotSchedul
 lazy from common.features.backups.api import StorageLocation as StorageLocation
 lazy from common.features.backups.api import TimeSpan as TimeSpan
 lazy from common.features.backups.api import WebIdentity as WebIdentity
+lazy from common.features.backups.formats.report import LocationsResult as LocationsResult
 lazy from common.features.backups.formats.result import BaseResult as BaseResult
 lazy from common.features.backups.formats.result import BaseSnapshotResult as BaseSnapshotResult
 lazy from common.features.backups.job_settings import JobSettings as JobSettings
 lazy from common.features.backups.schedules.backup_volumes import ClaimState as ClaimState
+lazy from common.features.backups.schedules.observation import EncryptionKeys as EncryptionKeys
 lazy from common.features.backups.schedules.observation import ObservedCronJob as ObservedCronJob
 lazy from common.features.backups.schedules.observation import ObservedJob as ObservedJob
 lazy from common.features.backups.schedules.observation import ObservedRun as ObservedRun
@@ -173,6 +176,9 @@ lazy from common.features.backups.schedules.observed_copies import CopyPod as Co
 lazy from common.features.backups.schedules.observed_copies import CopyRun as CopyRun
 lazy from common.features.backups.schedules.observed_copies import DesiredCopy as DesiredCopy
 lazy from common.features.backups.schedules.observed_copies import ObservedCopies as ObservedCopies
+lazy from common.features.backups.schedules.observed_locations import FormerLocation as FormerLocation
+lazy from common.features.backups.schedules.observed_locations import LocationRun as LocationRun
+lazy from common.features.backups.schedules.observed_locations import ObservedLocations as ObservedLocations
 lazy from common.features.certificates.observation import ObservedCA as ObservedCA
 lazy from common.features.certificates.observation import ObservedCertificate as ObservedCertificate
 lazy from common.features.certificates.observation import ObservedCertificates as ObservedCertificates

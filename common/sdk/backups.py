@@ -167,10 +167,5 @@ lazy from common.workload.restore_from import check_restore_from as check_restor
 
 # isort: split
 # Supporting types
-lazy from common.features.backups.api import BackupLocation as BackupLocation
-lazy from common.features.backups.formats.report import LocationsResult as LocationsResult
+lazy from common.features.backups.locations.jobs import AdaptJob as AdaptJob
 lazy from common.features.backups.retention import Timestamped as Timestamped
-lazy from common.features.backups.schedules.observation import EncryptionKeys as EncryptionKeys
-lazy from common.features.backups.schedules.observed_locations import FormerLocation as FormerLocation
-lazy from common.features.backups.schedules.observed_locations import LocationRun as LocationRun
-lazy from common.features.backups.schedules.observed_locations import ObservedLocations as ObservedLocations

@@ -78,6 +78,6 @@ KIND = run_kind(
         MESSAGE_COLUMN,
     ),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
-    revision=13,
+    revision=14,
     short_names=("esrestore",),
 )

@@ -87,6 +87,6 @@ KIND = run_kind(
     EtcdRestoreStatus,
     columns=(PHASE_COLUMN, Column("Revision", ".status.revision", "integer"), KEY_COLUMN, MESSAGE_COLUMN),
     doc="A one-time restore of an etcd cluster, or of selected keys, from a snapshot or a continuous backup.",
-    revision=13,
+    revision=14,
     target_path=".spec..clusterName",
 )

@@ -9,9 +9,10 @@ import pytest
 
 from common.resources.class_merge import value_at_path
 from common.resources.compatibility import breaking_changes
-from common.resources.crd import build_crds
+from common.resources.crd import REVISION, build_crds
 from common.resources.schema import structural_schema
-from tests.upgrade.baseline import CRDS, load_operator, read_lines
+from tests.upgrade.baseline import CRDS, load_operator, read_lines, without_descriptions
+from tests.upgrade.release import RELEASES
 
 # The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
 # one would upgrade a server whenever its manifest is applied again. Stored resources keep their value.
@@ -64,6 +65,17 @@ def test_crds_have_no_breaking_changes(path):
         name = before["metadata"]["name"]
         assert name in today, f"CRD {name} was removed"
         assert set(breaking_changes(widened(before), today[name])) <= INTENDED.get(name, set())
+
+
+@pytest.mark.parametrize("operator", ["etcd_operator", "es_operator", "prom_operator"])
+def test_a_crd_that_has_changed_since_the_last_release_has_a_higher_revision(operator):
+    """Otherwise the released operator could replace it, and the API server would drop the new fields."""
+    declared = load_operator(operator)
+    today = {crd["metadata"]["name"]: crd for crd in build_crds((*declared.kinds, *declared.dependents))}
+    for before in read_lines(CRDS / list(RELEASES)[-1] / f"{operator}.jsonl"):
+        after = without_descriptions(today[before["metadata"]["name"]])
+        old, new = (int(crd["metadata"]["annotations"][REVISION]) for crd in (before, after))
+        assert after["spec"] == before["spec"] or new > old, before["metadata"]["name"]
 
 
 @pytest.mark.parametrize("path", sorted(CRDS.glob("e8eea342/*.jsonl")), ids=lambda path: path.stem)

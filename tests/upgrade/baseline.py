@@ -64,11 +64,11 @@ def workloads(plan):
     return found
 
 
-def _without_descriptions(node):
+def without_descriptions(node):
     if isinstance(node, list):
-        return [_without_descriptions(item) for item in node]
+        return [without_descriptions(item) for item in node]
     if isinstance(node, dict):
-        return {k: _without_descriptions(v) for k, v in node.items() if k != "description" or not isinstance(v, str)}
+        return {k: without_descriptions(v) for k, v in node.items() if k != "description" or not isinstance(v, str)}
     return node
 
 
@@ -95,7 +95,7 @@ def record_pods(commit, tree):
 def record_crds(commit, tree):
     for operator in OPERATORS:
         crds = yaml.load_all(_run(tree, "-m", operator, "crds"), yaml.CSafeLoader)
-        _write_lines(CRDS / commit / f"{operator}.jsonl", map(_without_descriptions, crds))
+        _write_lines(CRDS / commit / f"{operator}.jsonl", map(without_descriptions, crds))
 
 
 if __name__ == "__main__":

@@ -111,7 +111,7 @@ def rehearsal_kind[OptionsT: RehearsalOptions](
     spec: type[OptionsT],
     description: str,
     *,
-    revision: int = 2,
+    revision: int = 3,
     short_names: tuple[str, ...] = (),
     target: str = "cluster",
 ) -> Kind[OptionsT]:

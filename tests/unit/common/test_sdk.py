@@ -19,6 +19,7 @@ EXAMPLES = ROOT / "deploy/examples"
 NOT_EXPORTED = {
     ("common.kube.compare", "Manifest"),  # The same type as the exported Manifest.
     ("common.kube.exec_plugin", "ExecPlugin"),  # ClientConfig creates it from a kubeconfig, for its own use.
+    ("common.storage.backends.records", "OpenRecords"),  # Only the core's classes read the owner of a folder.
     ("common.testing.kubernetes.cluster", "Cluster"),  # Only the base class of FakeKubernetes.
 }
 MISTAKES = {

@@ -8,7 +8,6 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.spec.accepted_spec import is_paused
 from common.features.backups.api import SnapshotSchedule, TimeSpan
-from common.features.backups.formats.manifest import Owner
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.locations.history import History
 from common.features.backups.locations.jobs import LOCATIONS_APPLICATION, with_result
@@ -68,7 +67,7 @@ def with_locations[T: SnapshotEntry](
     observed = ObservedLocations(
         key=key,
         owner=owner_reference(resource.kind.resource, meta),
-        cluster=Owner(uid=cluster.uid, namespace=cluster.namespace, name=cluster.name),
+        cluster=cluster,
         annotations={**cluster.annotations, **meta.annotations},
         now=world.now,
         pod=pod,

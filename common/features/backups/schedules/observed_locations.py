@@ -6,9 +6,9 @@ from msgspec import Struct
 
 from common.control.key import Key
 from common.features.backups.api import BackupLocation, SnapshotSchedule
-from common.features.backups.formats.manifest import Owner
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.schedules.observed_copies import CopyPod
+from common.kube.objects import ObjectMeta
 
 
 class FormerLocation(Struct, frozen=True, kw_only=True):
@@ -54,7 +54,7 @@ class ObservedLocations(Struct, frozen=True, kw_only=True):
     key: Key = Key("", "", "")
     owner: Mapping[str, object] = {}
     """The owner reference of the Jobs."""
-    cluster: Owner = Owner(uid="")
+    cluster: ObjectMeta = ObjectMeta(name="")
     annotations: Mapping[str, str] = {}
     now: float = 0.0
     pod: CopyPod | None = None

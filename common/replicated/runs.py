@@ -103,7 +103,8 @@ def analyze_restore(app: ReplicatedApplication, observed: Restore) -> Plan:
     if cluster is None:
         if app.validate is not None:
             app.validate(observed.spec.template)
-        spec = replace(observed.spec.template, restore_from=observed.spec.source)
+        source = replace(observed.spec.source, id=observed.spec.source.id or observed.request_id)
+        spec = replace(observed.spec.template, restore_from=source)
         call = create_cluster_call(
             app.kind.resource, observed.key.namespace, name, observed.meta.uid, spec, copy=observed.new_copy
         )

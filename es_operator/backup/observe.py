@@ -33,6 +33,8 @@ from es_operator.backup.observation import SnapshotEntry, SnapshotResult
 from es_operator.restore.observation import RestoreReport, RestoreResult
 from es_operator.workload.names import OPERATOR
 
+ALREADY_RESTORED = "AlreadyRestored"
+
 
 def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[SnapshotSummary] | None:
     result = decode_result(message, SnapshotResult)
@@ -133,10 +135,15 @@ def was_restored(cluster: ObjectMeta, world: World) -> bool:
     return bool(_successful_restores(cluster, world))
 
 
+def _restores(cluster: ObjectMeta, world: World) -> list[CustomResource]:
+    """A restore that has given way to the cluster's own history has brought no data."""
+    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
+    return [restore for restore in restores if restore.condition("Succeeded").get("reason") != ALREADY_RESTORED]
+
+
 def _successful_restores(cluster: ObjectMeta, world: World) -> list[CustomResource]:
     """Return them in the order of their completion."""
-    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
-    succeeded = (restore for restore in restores if restore.status.get("phase") == "Succeeded")
+    succeeded = (restore for restore in _restores(cluster, world) if restore.status.get("phase") == "Succeeded")
     own = (restore for restore in succeeded if restore.status.get("completionTime", "") >= cluster.creation_timestamp)
     return sorted(own, key=lambda restore: restore.status.get("completionTime", ""))
 
@@ -145,7 +152,7 @@ def _initial_restore(cluster: ObjectMeta, world: World) -> CustomResource | None
     """Return the restore for spec.restoreFrom, or the one whose template the cluster comes from."""
     if (own := world.resource(Key(v1_restore.KIND.key, cluster.namespace, initial_restore_name(cluster)))) is not None:
         return own
-    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
+    restores = _restores(cluster, world)
     return next((one for one in restores if one.metadata.uid == cluster.annotations.get(CREATED_BY_RESTORE)), None)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from common.sdk import (
     Apply,
@@ -30,6 +30,7 @@ from common.sdk.backups import (
     final_status,
     find_missing_secrets,
     in_progress_plan,
+    initial_restore_name,
     jobs_with_pods,
     missing_secret_message,
     name_too_long,
@@ -46,8 +47,10 @@ from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy, original_o
 from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
+from es_operator.api.snapshots import RestoreFrom
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.backup.objects import RESTORE_APPLICATION, repository_for
+from es_operator.backup.observe import ALREADY_RESTORED, observe_backup_search
 from es_operator.cluster.observe_cache import find_cluster
 from es_operator.rehearsal.observe import has_fewer_nodes
 from es_operator.repositories.controller_access import ClusterAccess, observe_access
@@ -88,6 +91,10 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     fewer_nodes: bool = False
     copy: bool = False
     """Whether the cluster is a lasting copy."""
+    is_overruled: bool = False
+    """Whether the cluster that it has created has a history of its own that began with it, or may have one."""
+    recovery: str = ""
+    """The restore with which that cluster recovers this history."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -143,6 +150,13 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
     access = await observe_access(resource, cluster_key, cluster, destination, world)
     new_cluster = bool(access.closed_since) or _was_created_for(resource, cluster)
     accesses = [await observe_access(resource, cluster_key, cluster, one.destination, world) for one in sources]
+    if cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid:
+        recovery = world.resource(key._replace(name=initial_restore_name(cluster.metadata)))
+        observed = replace(
+            observed,
+            is_overruled=observe_backup_search(cluster_key, cluster, cluster.hub, world).overrules_source,
+            recovery="" if recovery is None else recovery.metadata.name,
+        )
     return replace(
         observed,
         source=access,
@@ -186,6 +200,11 @@ def analyze(observed: RestoreObservation) -> Plan:
         return _finished(observed, RestoreResult(reason=problem.code, message=problem.message))
     if observed.source is None:
         return _without_cluster(observed)
+    if observed.recovery:
+        return _superseded(observed)
+    if observed.is_overruled:
+        message = f"Waiting for cluster {observed.spec.cluster_name} to search its own backups; see its conditions"
+        return _in_progress(observed, "Pending", message)
     if isinstance(observed.place, str):
         return _in_progress(observed, "Pending", observed.place)
     if observed.missing_secrets:
@@ -268,12 +287,33 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
     if observed.spec.template is None:
         message = f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
         return _in_progress(observed, "Pending", message)
-    template = plain_spec(replace(observed.spec.template, restore_from=None))  # prevents a second restore
+    template = plain_spec(replace(observed.spec.template, restore_from=_seed(observed)))
     call = create_cluster_call(
         v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template, copy=observed.new_copy
     )
     message = f"Creating cluster {name} from spec.template"
     return _in_progress(observed, "Pending", message, (Step(call, message),))
+
+
+def _seed(observed: RestoreObservation) -> RestoreFrom:
+    """The cluster records this request in its backups, and leaves it to the restore to carry it out."""
+    spec = observed.spec
+    return RestoreFrom(
+        **asdict(spec.source),
+        indices=spec.indices,
+        include_global_state=spec.include_global_state,
+        feature_states=spec.feature_states,
+        id=observed.request_id,
+    )
+
+
+def _superseded(observed: RestoreObservation) -> Plan:
+    message = (
+        f"{ALREADY_RESTORED}: The backups of cluster {observed.spec.cluster_name} began with this restore. "
+        f"ElasticsearchRestore {observed.recovery} recovers the newest of them"
+    )
+    status = final_status(observed, None) | {"message": message}
+    return Plan(status=status, conditions=(_final_condition(status),))
 
 
 def _report_job(observed: RestoreObservation, run: ObservedJob[RestoreResult]) -> Plan:
@@ -331,6 +371,9 @@ def _undo_instructions(spec: ElasticsearchRestoreSpec, result: RestoreResult) ->
 
 def _final_condition(status: dict[str, object]) -> Condition:
     """Derive the condition of a finished restore from its status."""
+    reason, _, message = str(status.get("message", "")).partition(": ")
+    if reason == ALREADY_RESTORED:
+        return final_condition(status, reason, message)
     message = f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
     if isinstance(parts := status.get("parts"), list) and len(parts) > 1:
         message += " and the earlier snapshots in status.parts"

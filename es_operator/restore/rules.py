@@ -46,6 +46,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     if requested is None or (exists(observed) and not needs_another_attempt(observed)):
         return ()
     _require_support(observed, requested)
+    if observed.initial_restore_phase and not search_decides(observed):
+        return ()  # such as the restore from whose template the cluster comes
     annotations = {}
     if search_decides(observed):
         if found is None:

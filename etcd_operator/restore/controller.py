@@ -40,6 +40,7 @@ from common.sdk.backups import (
 from common.sdk.control import NAME_TAKEN, block_repeat, stored_spec
 from common.sdk.kube import to_bytes
 from common.sdk.operations import waiting_message
+from common.sdk.recovery import EARLIER_BACKUPS_IGNORED
 from common.sdk.rehearsal import observe_new_copy
 from common.sdk.workload import APPLICATION_LABEL, owner_reference, to_unstructured
 from etcd_operator.api import coreos_v1beta2_restore, v1
@@ -54,6 +55,7 @@ from etcd_operator.membership.observation import MAX_MEMBERS
 from etcd_operator.operations.observe import cached_gate
 from etcd_operator.restore.objects import RESELECTING, JobContext, discard_selection, selection_steps
 from etcd_operator.restore.observation import (
+    RESTORE_FROM_FIELD,
     ObservedRestoreJob,
     RestoreRequest,
     restore_from_id,
@@ -110,6 +112,8 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     version: str = ""
     request: RestoreRequest
     created_by_restore: bool = False
+    search_progress: str = ""
+    """Why a new cluster does not know yet whether its own backups take the place of the source."""
     started: bool = False
     """True once the cluster's members ConfigMap exists."""
     waits_for: str = ""
@@ -155,10 +159,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         cluster=name,
         name_mismatch=old and name != key.name,
         request=request,
-        template=None
-        if template is None
-        else {**to_unstructured(template), "restoreFrom": to_unstructured(resource.spec.source)},
     )
+    if template is not None:
+        seed = {**to_unstructured(resource.spec.source), "id": observed.request_id}
+        observed = replace(observed, template={**to_unstructured(template), "restoreFrom": seed})
     if found is None:
         pod_labels = object_labels(Key(v1.KIND.key, key.namespace, name))
         return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
@@ -186,10 +190,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     members = find_members_config_map(cluster, world)
     record = read_record(members)
     degraded = cluster.condition("Degraded")
+    search = cluster.condition(EARLIER_BACKUPS_IGNORED)
     return replace(
         observed,
         request=request,
         created_by_restore=ours,
+        search_progress=search.get("message", "") if search.get("status") == "Unknown" else "",
         context=JobContext(
             cluster_key.kind,
             key.namespace,
@@ -226,7 +232,7 @@ def _analyze_whole(observed: EtcdRestoreObservation) -> Plan:
         return Plan(status=before, conditions=(_final_condition(before),))
     if observed.status.get("phase") in FINAL_PHASES:
         return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
-    done = next((f for f in observed.recovery_state.finished if f.id == observed.request.id), None)
+    done = next((f for f in observed.recovery_state.finished if _is_result(observed, f)), None)
     if done is not None:
         return _succeeded(observed, done)
     active = observed.recovery_state.restoring
@@ -247,11 +253,18 @@ def _analyze_whole(observed: EtcdRestoreObservation) -> Plan:
             return _failed(observed, "NotRestored", f"{message}; create another EtcdRestore to overwrite them")
         if observed.run is not None and observed.run.ended and not observed.run.succeeded:
             return _in_progress(observed, "Verifying", f"{observed.run.why}; cluster {observed.cluster} cannot start")
-        return _in_progress(observed, "Verifying", f"Cluster {observed.cluster} is selecting its initial snapshot")
+        message = observed.search_progress or f"Cluster {observed.cluster} is selecting its initial snapshot"
+        return _in_progress(observed, "Verifying", message)
     if observed.repeats is not None:
         message = f"{observed.cluster} was restored from {observed.repeats.source} at {observed.repeats.time}"
         return block_repeat("AlreadyRestored", message)
     return _select_snapshot(observed, observed.context)
+
+
+def _is_result(observed: EtcdRestoreObservation, done: FinishedRecovery) -> bool:
+    """A cluster that this restore has created may recover its own history instead, which has another ID."""
+    is_initial = done.asked_by == RESTORE_FROM_FIELD and done.time >= observed.meta.creation_timestamp
+    return (is_initial and observed.created_by_restore) or done.id == observed.request.id
 
 
 def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> Plan:

@@ -34,6 +34,7 @@ from common.cli.features.backup import RestoreRequest, Row, Subject, destination
 from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL
 from common.features.backups.one_time.target import RecoveryTarget
 from common.features.backups.workloads.arguments import without_empty
+from common.keys import user_keys
 from common.text import epoch, format_names
 
 
@@ -73,6 +74,9 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     spec |= {**subject.feature.restore_fields(request), **own}
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
+    if target.template is not None and not (target.copy_of or options.dry_run):
+        # It is known to be new, so it waits for no search of the cluster's own destinations, which may be lost.
+        annotations[user_keys.RUN] = manifest["metadata"]["name"]
     if annotations:
         manifest["metadata"]["annotations"] = annotations
     validate(api, kind, manifest)

@@ -16,8 +16,10 @@ from common.control.plan import Condition, Plan, Reason
 from common.control.reporting.readiness import DERIVED_CONDITIONS
 from common.json_types import JsonDict
 from common.keys import core_keys, user_keys
+from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
+from common.text import epoch
 from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE_LABEL
 from common.workload.payload import stored_data
@@ -28,6 +30,10 @@ RUN_ANNOTATION = user_keys.RUN
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 HISTORY_ENTRIES = 1000  # for each namespace and application
 RECHECK_SECONDS = 60.0
+SYNC_SECONDS = 3600.0
+"""How long after a cluster a tool may still be applying the other manifests of a lost namespace."""
+_BEFORE_START = ("", "Pending", "Verifying")
+_WITHOUT_EARLIER_DATA = ("NoEarlierBackups", "StartedEmpty")
 _VELERO = "velero.io/restore-name"
 _TOOL_MARKERS = frozenset(
     {
@@ -73,7 +79,12 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
     # Users can write the annotation, so it must not plant a status that the operator would act on.
     if record and record.status and is_final(resource.kind, record.status) and record.identity == identity(resource):
         return _result(record.status)
-    if one_shot.overwrites is None or (record is not None and record.uid == meta.uid):
+    if one_shot.overwrites is None:
+        return None
+    if (cluster := _recovered_cluster(resource, one_shot.overwrites(resource), world)) is not None:
+        finding = f"It arrived with {cluster.name}, which has earlier data, so it may have run before that was lost"
+        return block_repeat("Imported", finding, f"the UID of the cluster, {cluster.uid}")
+    if record is not None and record.uid == meta.uid:
         return None
     run = meta.annotations.get(RUN_ANNOTATION, "")
     if (record.run == run) if record is not None else (_VELERO in meta.labels and not run):
@@ -87,11 +98,31 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
     return block_repeat("AlreadyRestored", f"A restore with this name and spec already succeeded at {finished}")
 
 
-def block_repeat(code: str, finding: str) -> Plan:
+def _recovered_cluster(restore: CustomResource, name: str, world: World) -> ObjectMeta | None:
+    """Return the new cluster whose earlier data a restore from Git would replace. The history was lost with it.
+
+    The consent names that very cluster, so it is safe to leave in Git.
+    """
+    meta = restore.metadata
+    if not is_tool_managed(restore) or meta.controller or restore.status.get("phase", "") not in _BEFORE_START:
+        return None
+    for cluster in filter(None, (store.get(meta.namespace, name) for store in world.custom.values())):
+        found = cluster.metadata
+        search = cluster.condition("EarlierBackupsIgnored")
+        if not search or search.get("reason") in _WITHOUT_EARLIER_DATA:
+            continue
+        came_with_it = epoch(meta.creation_timestamp) < epoch(found.creation_timestamp) + SYNC_SECONDS
+        is_creator = found.annotations.get(core_keys.RESTORE_UID) == meta.uid
+        if came_with_it and not is_creator and meta.annotations.get(RUN_ANNOTATION) != found.uid:
+            return found
+    return None
+
+
+def block_repeat(code: str, finding: str, value: str = 'a new value, such as "2"') -> Plan:
     """Return the plan that blocks a repeated restore and explains how to repeat it deliberately."""
     message = (
         f"{finding}. It is blocked because it would overwrite newer data. "
-        f'To run it again, set the annotation {RUN_ANNOTATION} to a new value, such as "2". Otherwise delete it.'
+        f"To run it again, set the annotation {RUN_ANNOTATION} to {value}. Otherwise delete it."
     )
     return Plan(
         conditions=(Condition("Succeeded", "Unknown", code, message), Condition("Accepted", "False", code, message)),

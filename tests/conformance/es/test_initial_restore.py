@@ -223,3 +223,28 @@ def test_volumes_are_as_large_as_they_had_grown_within_the_limit(scenario):
     scenario.hold()
     assert snapshot_option(scenario, "volume") == f'["all", {20 * GIB}]'
     assert {one["metadata"]["uid"] for one in api.all(PVC) + api.all(STATEFUL_SET)} == created
+
+
+def test_restore_with_a_template_that_stayed_in_git_recovers_what_was_written_since(scenario):
+    api = scenario.adapter.api
+    template = scenario.user.manifest["spec"]
+    source = {"destination": template["snapshots"][0]["destination"], "key": "archived"}
+    spec = {"clusterName": "db", "source": source, "indices": ["old"], "template": template}
+    api.create({"metadata": {"name": "seed"}, "spec": spec}, APPLICATION.restore)
+    assert scenario.wait(900, lambda: api.all(CRON_JOB))
+    assert [name_of(one) for one in api.all(APPLICATION.restore)] == ["seed"]
+    api.delete(APPLICATION.restore, "seed")
+    own = lose_after_backup(scenario)
+
+    scenario.adapter.restores.clear()
+    scenario.adapter.fails = True
+    api.create({"metadata": {"name": "seed"}, "spec": spec}, APPLICATION.restore)
+    assert scenario.wait(900, lambda: scenario.adapter.restores)
+    scenario.wait(60)
+    assert condition_of(scenario.user.cluster, "Stalled")["reason"] == "RestoreFailed"
+    scenario.adapter.fails = False
+    (failed,) = (one for one in api.all(APPLICATION.restore) if name_of(one) != "seed")
+    api.delete(APPLICATION.restore, name_of(failed))
+    assert scenario.wait(900, lambda: api.all(CRON_JOB))
+    assert [[source.path for source in one.sources] for one in scenario.adapter.restores] == [[own.prefix]] * 2
+    assert condition_of(api.require(APPLICATION.restore, "seed"), "Succeeded")["reason"] == "AlreadyRestored"

@@ -5,6 +5,8 @@ from functools import partial
 import pytest
 
 from common.testing.conformance.scenario import open_scenario
+from common.testing.kubernetes.documents import at
+from etcd_operator.api import v1_restore
 from tests.conformance.etcd.lineage import EtcdWithLineage
 from tests.conformance.etcd.test_lineage import Sites, destination
 
@@ -92,3 +94,81 @@ def test_history_follows_a_rename(lost):
         lost.serve_and_back_up()
         assert start_reason(lost) == "NotStartedEmpty"
         lost.delete(volumes=True)
+
+
+def create_with_restore(sites, site, source, name="seed", annotations=None):
+    """Apply a restore whose template is the cluster, in a namespace that has neither."""
+    kind = v1_restore.KIND.resource
+    schedule = {"name": "rare", "schedule": "0 0 1 7 *", "destination": destination(site)}
+    template = sites.user.manifest["spec"] | {"snapshots": [schedule]}
+    template.pop("restoreFrom", None)
+    spec = {"clusterName": "db", "source": source, "template": template, "copyOf": ""}
+    sites.api.create({"metadata": {"name": name, "annotations": annotations or {}}, "spec": spec}, kind)
+    sites.expect(lambda: at(sites.api.require(kind, name), "status", "phase") == "Succeeded")
+    sites.api.delete(kind, name)
+
+
+def test_restore_with_a_template_is_a_seed_and_one_with_another_name_is_a_new_request(lost):
+    seed = {"destination": destination("east")}
+    seeded = set(lost.adapter.acknowledged)
+    for _ in range(2):
+        create_with_restore(lost, "west", seed)
+        lost.live_and_get_lost()
+    later = lost.adapter.acknowledged - seeded
+    lost.adapter.acknowledged = seeded
+    create_with_restore(lost, "west", seed, "again")
+    lost.serve()
+    assert later
+    assert later.isdisjoint(lost.adapter.read())
+
+
+def test_restore_from_git_recognizes_a_history_that_recorded_no_request(lost):
+    """A restore in place records none, as no restore of release 0.4.0 did."""
+    seed = {"destination": destination("east")}
+    acknowledged = lost.adapter.acknowledged
+    lost.adapter.acknowledged = set()
+    lost.adapter.is_writing = False
+    create(lost, "west", None)
+    lost.expect_condition("Ready")
+    lost.run(v1_restore.KIND, source=seed)
+    lost.adapter.acknowledged = acknowledged
+    lost.live_and_get_lost()
+    create_with_restore(lost, "west", seed, annotations={"meta.helm.sh/release-name": "db"})
+    lost.serve()
+
+
+def test_restore_of_the_triad_command_waits_for_no_search(lost):
+    lost.adapter.run_job = partial(without_search, lost.adapter.run_job)
+    create_with_restore(lost, "west", {"destination": destination("east")}, "db-1a2b3c", {"triad.dev/run": "db-1a2b3c"})
+    lost.serve()
+
+
+def without_search(run_job, pod):
+    assert "-search-" not in pod.name
+    return run_job(pod)
+
+
+@pytest.mark.parametrize("comes_first", [True, False])
+def test_restore_in_place_that_stayed_in_git_does_not_overwrite_the_recovered_data(lost, comes_first):
+    kind = v1_restore.KIND.resource
+    metadata = {"name": "january", "labels": {"kustomize.toolkit.fluxcd.io/name": "databases"}}
+    restore = {
+        "metadata": metadata,
+        "spec": {"clusterName": "db", "source": {"key": list(lost.adapter.jobs.bucket)[-1]}},
+    }
+    earlier = set(lost.adapter.acknowledged)
+    lost.user.submit()
+    lost.live_and_get_lost()
+    steps = [partial(lost.api.create, restore, kind), lost.user.submit]
+    for apply in steps if comes_first else reversed(steps):
+        apply()
+        lost.scenario.wait(120)
+    lost.scenario.wait(300)
+    assert earlier < lost.adapter.acknowledged <= set(lost.adapter.read())
+    uid = lost.user.cluster["metadata"]["uid"]
+    assert uid in at(lost.api.require(kind, "january"), "status", "message")
+
+    lost.adapter.is_writing = False
+    lost.adapter.acknowledged = earlier
+    lost.api.patch(kind, "january", {"metadata": {"annotations": {"triad.dev/run": uid}}})
+    lost.expect(lambda: at(lost.api.require(kind, "january"), "status", "phase") == "Succeeded")

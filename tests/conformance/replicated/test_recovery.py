@@ -364,3 +364,21 @@ def test_history_follows_a_rename():
             scenario.user.edit({"spec": {"snapshots": [schedule], "restoreFrom": request}})
             recover(scenario)
             back_up(scenario)
+
+
+def test_a_restore_that_stayed_in_git_recovers_what_was_written_since():
+    with backed_up() as scenario:
+        api = scenario.adapter.api
+        kind = scenario.adapter.application.restore
+        source = {"destination": DESTINATION, "key": list(scenario.adapter.bucket)[-1]}
+        template = {name: value for name, value in scenario.user.manifest["spec"].items() if name != "restoreFrom"}
+        spec = {"clusterName": "db", "source": source, "template": template}
+        for _ in range(2):
+            last = list(scenario.adapter.bucket)[-1]
+            lose(scenario)
+            scenario.adapter.acknowledged.update(newest(scenario))
+            api.create({"metadata": {"name": "seed"}, "spec": spec}, kind)
+            assert scenario.wait(600, lambda: api.require(kind, "seed").get("status", {}).get("phase") == "Succeeded")
+            assert api.require(kind, "seed")["status"]["key"] == last
+            api.delete(kind, "seed")
+            back_up(scenario)

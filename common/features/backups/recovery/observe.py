@@ -10,6 +10,7 @@ from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.plan import Condition
+from common.control.reporting.one_shot import is_tool_managed
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
@@ -28,7 +29,7 @@ from common.features.backups.schedules.observe import job_image, job_start_error
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
 from common.keys import user_keys
-from common.kube.objects import Job, ObjectMeta, Pod
+from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import epoch
@@ -54,7 +55,7 @@ def observe_search(
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
     fields = fields or restore_fields(resource)
-    request = _request(fields, meta, world, list(by_job.values()))
+    request = _request(fields, resource, world, list(by_job.values()))
     exists = _predecessor_exists(key, request.predecessor, world)
     for location in _former_locations(list(by_job.values()), request, exists=exists, name=key.name):
         by_job.setdefault(location.job_name(meta), location)
@@ -82,14 +83,30 @@ def observe_search(
     )
 
 
-def _request(fields: RestoreFields | None, meta: ObjectMeta, world: World, locations: list[Location]) -> Request:
-    """A restore that has created a cluster gets what it asks for. Its annotation alone may have come from Git."""
+def _request(
+    fields: RestoreFields | None, resource: CustomResource, world: World, locations: list[Location]
+) -> Request:
+    """The source of a restore is a seed too, unless the `triad` command has just created that restore."""
+    meta = resource.metadata
     request = read_request(fields, meta, ((location.destination, location.prefix) for location in locations))
-    creator = meta.annotations.get(CREATED_BY_RESTORE)
-    if creator is None or request.seed is None or not locations:
+    if request.seed is None or not locations or (restore := _creator(resource, world)) is None:
         return request
-    exists = any(one.metadata.uid == creator for store in world.custom.values() for one in store.of(meta.namespace))
-    return replace(request, is_new=request.is_new or exists)
+    run = restore.metadata.annotations.get(user_keys.RUN)
+    if run == restore.metadata.name:
+        return replace(request, is_new=True)
+    # Release 0.4.0 may have carried it out and recorded no ID, so the ID does not show that the request is new.
+    return replace(request, id="") if run is None and is_tool_managed(restore) else request
+
+
+def _creator(resource: CustomResource, world: World) -> CustomResource | None:
+    """Return the restore that creates the cluster. The annotation alone may have come from Git."""
+    meta = resource.metadata
+    if resource.kind.family == "restore":
+        return resource
+    if (uid := meta.annotations.get(CREATED_BY_RESTORE)) is None:
+        return None
+    neighbors = (one for store in world.custom.values() for one in store.of(meta.namespace))
+    return next((one for one in neighbors if one.metadata.uid == uid), None)
 
 
 def _predecessor_exists(key: Key, name: str, world: World) -> bool:

@@ -16,10 +16,11 @@ from common.features.backups.schedules.cron_times import CronTimes
 from common.features.backups.schedules.observed_copies import ObservedCopies
 from common.features.backups.schedules.observed_locations import ObservedLocations
 from common.json_types import JsonDict
-from common.keys import label_keys
+from common.keys import label_keys, user_keys
 from common.kube.objects import ObjectMeta
 from common.operations.gate import Gate
 from common.text import epoch, timestamp
+from common.workload.manifests import json_digest
 
 SCHEDULE_LABEL = label_keys.SCHEDULE
 ON_DEMAND_LABEL = label_keys.SNAPSHOT
@@ -264,6 +265,12 @@ class OnDemandObservation(Struct, frozen=True, kw_only=True):
     status: JsonDict = {}
     """The previous status. Once its phase is final, it never changes."""
     now: float = 0.0
+
+    @property
+    def request_id(self) -> str:
+        """The `restoreFrom.id` of the cluster that a restore creates. A manifest that is applied again has the same."""
+        digest = json_digest([self.meta.name, self.meta.annotations.get(user_keys.RUN, "")])
+        return f"{self.meta.name[:50]}-{digest[:8]}"
 
 
 class OnDemandSnapshot[T: SnapshotEntry, C](OnDemandObservation, frozen=True, kw_only=True):

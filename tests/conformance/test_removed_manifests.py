@@ -25,9 +25,9 @@ def scenario(request):
 
 @pytest.fixture
 def plan_without(scenario, tmp_path):
-    def plan(*removed):
+    def plan(*removed, added=()):
         (tmp_path / "before.yaml").write_text("\n---\n".join(map(json.dumps, (UNRELATED, *removed))))
-        (tmp_path / "after.yaml").write_text(json.dumps(UNRELATED))
+        (tmp_path / "after.yaml").write_text("\n---\n".join(map(json.dumps, (UNRELATED, *added))))
         flags = ("-f", tmp_path / "after.yaml", "--base", tmp_path / "before.yaml", "--fail-on", "data-loss")
         result = run_plan(scenario.adapter, *map(str, flags), "--allow-empty", "-o", "json")
         assert result.stdout, result.exception
@@ -92,3 +92,23 @@ def test_the_key_of_the_backups_is_data_and_another_secret_is_not(scenario, plan
     scenario.wait(10)
     report = plan_without(*secrets)
     assert ([one["name"] for one in report["resources"]], report["matchedGates"]) == (["keys"], ["data-loss"])
+
+
+@pytest.mark.parametrize("scenario", ["prometheus"], indirect=True)
+def test_the_history_in_a_removed_schedule_is_lost_unless_another_one_names_its_location(scenario, plan_without):
+    scenario.wait(400)
+    live = scenario.kubernetes.api.require(scenario.adapter.application.snapshot, "db")
+    schedule = {name: live[name] for name in ("apiVersion", "kind", "spec")} | {"metadata": {"name": "db"}}
+    renamed = merged(schedule, {"metadata": {"name": "renamed"}})
+    moved = merged(renamed, {"spec": {"destination": {"prefix": "moved"}}})
+
+    def losses(report):
+        return [loss["why"] for one in report["resources"] for loss in one["dataLoss"]]
+
+    scenario.kubernetes.api.apply(moved, "kubectl")
+    for added in ([], [moved]):
+        (loss,) = losses(plan_without(schedule, added=added))
+        assert live["status"]["backupLocations"][0]["url"] in loss
+    reverted = merged(renamed, {"spec": {"destination": {"prefix": "default/db"}}})
+    assert not losses(plan_without(schedule, added=[reverted]))
+    assert not losses(plan_without(schedule, scenario.user.manifest))

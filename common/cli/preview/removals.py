@@ -12,6 +12,7 @@ from common.cli.features.values import value
 from common.cli.preview import files
 from common.cli.preview.coverage import FLUX_GROUP, Ledger, group_and_kind
 from common.cli.preview.deletion import deletion_forecast
+from common.cli.preview.forgotten import forgotten_locations
 from common.cli.preview.result import Preview
 from common.cli.preview.worlds import Overlay, Worlds, load_worlds
 from common.cli.session import Session
@@ -45,7 +46,7 @@ def removed_documents(base: Sequence[Document], present: Sequence[Document], nam
 
 
 def preview_removals(
-    removed: Sequence[Document], namespace: str, session: Session | None, ledger: Ledger
+    removed: Sequence[Document], present: Sequence[Document], namespace: str, session: Session | None, ledger: Ledger
 ) -> list[Preview]:
     """Return a preview for each of these objects that concerns the operators. `session` is None under --offline."""
     resources = files.previewed_kinds(removed) | {(PVC.api_version, PVC.kind): PVC}
@@ -75,6 +76,9 @@ def preview_removals(
         forecasts = {
             one: deletion_forecast(resource, one.namespace, one.name, worlds) for one, resource in deleted.items()
         }
+        for one in deleted:
+            forgotten = forgotten_locations(one, deleted, present, namespace, worlds)
+            forecasts[one] = replace(forecasts[one], data_loss=(*forecasts[one].data_loss, *forgotten))
         relevant = (one for one in deleted if deleted[one] not in _OF_ANY_APPLICATION or forecasts[one] != Forecast())
         previews += (replace(one, forecast=forecasts[one]) for one in relevant)
     return previews

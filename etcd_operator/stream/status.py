@@ -110,7 +110,10 @@ def _status(observed: Observation, schedule: EtcdSchedule, *, is_stopping: bool)
     """Keep the last known window while there is no report: it is needed most when everything is down."""
     previous = observed.streams.previous_status(schedule.name)
     streamer = observed.streams.streamer(schedule.name)
-    if streamer is None or (report := streamer.report) is None:
+    report = None if streamer is None else streamer.report
+    if _is_moving(observed, schedule) and not (report and report.windows):
+        previous = ContinuousBackupStatus(schedule=schedule.name)
+    if report is None:
         return replace(previous, lag_seconds=None)
     entry = replace(previous, lag_seconds=_round_lag(report.lag_seconds))
     if not report.windows:
@@ -133,6 +136,11 @@ def _status(observed: Observation, schedule: EtcdSchedule, *, is_stopping: bool)
     if (idle and entry.first_time == previous.first_time) or recent:
         return entry
     return replace(entry, last_revision=window.last_revision, last_time=window.last_time)
+
+
+def _is_moving(observed: Observation, schedule: EtcdSchedule) -> bool:
+    """Whether the last known window may be that of the schedule's former location."""
+    return any(location.schedule.name == schedule.name for location in observed.snapshots.locations.outgoing)
 
 
 def _round_lag(seconds: float) -> int:

@@ -9,7 +9,7 @@ from common.features.backups.schedules.observe import JOB_NAME
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, SECRET
 from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.violations import Check
-from common.testing.kubernetes.documents import at
+from common.testing.kubernetes.documents import at, condition_of
 from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.es.adapter import KEYS, ElasticsearchAdapter, secret
 from tests.conformance.etcd.adapter import Etcd
@@ -211,3 +211,33 @@ def test_a_recovered_cluster_knows_the_former_locations_again(running):
     lose(running)
     recover(running)
     await_locations(running, *before)
+
+
+@pytest.mark.parametrize("application", ALL)
+def test_a_snapshot_in_the_former_location_does_not_verify_the_new_one(running):
+    def reason():
+        return condition_of(owner(running), "SnapshotsSucceed")["reason"]
+
+    assert running.wait(60, lambda: reason() == "Verified")
+    edit_schedule(running, destination={"bucket": "second"})
+    assert running.wait(60, lambda: locations(running)[1:])
+    assert (locations(running)[1][0], reason()) == ("Outgoing", "NoneYet")
+    assert running.wait(2 * INTERVAL_SECONDS, lambda: reason() == "Verified")
+    assert newest_time(running)
+
+
+@pytest.mark.parametrize("application", [WithStreamers])
+def test_the_window_of_the_former_location_is_not_that_of_the_new_one(running):
+    def window():
+        return at(running.user.cluster, "status", "continuousBackup", 0)
+
+    edit_schedule(running, continuous=True)
+    assert running.wait(60, window)
+    earlier = window() | {"timeline": "1-a", "firstTime": newest_time(running), "lastTime": newest_time(running)}
+    status = {"status": {"continuousBackup": [earlier]}}
+    running.kubernetes.api.patch(running.user.resource, "db", status, subresource="status")
+    running.wait(30)
+    assert window() == earlier
+    edit_schedule(running, destination={"bucket": "second"})
+    assert running.wait(60, lambda: locations(running)[1:])
+    assert not window().get("timeline")

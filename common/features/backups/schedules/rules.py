@@ -90,6 +90,8 @@ def _outgoing_findings[T: SnapshotEntry](snapshots: ObservedSnapshots[T], now: f
 
 
 def _last_result[T: SnapshotEntry](snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:
+    if snapshots.locations.outgoing:
+        return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "The destination has changed")
     last = next((s for s in snapshots.catalogue if s.schedule), None)
     if last is None:
         return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")

@@ -68,3 +68,21 @@ def test_a_cluster_that_joins_a_class_keeps_its_history(team):
     ((_, own),) = locations(team.scenario)
     team.apply()
     assert team.scenario.wait(900, lambda: locations(team.scenario)[1:] == [("Former", own)])
+
+
+@pytest.mark.parametrize("team", ["etcd", "prometheus"], indirect=True)
+def test_the_access_is_granted_although_the_secret_of_a_former_destination_is_gone(team):
+    for name in ("tokens", "new"):
+        offer(team, f"{name}.default", "namespace", {"sas-token": "sr=c&sig=signature"})
+    team.apply_class(defaults=SCHEDULES, backups={"destination": AZURE})
+    team.start()
+    team.scenario.wait(400)
+    moved = AZURE | {"prefix": "moved", "namespaceSecrets": {"name": "new"}}
+    team.apply_class(defaults=SCHEDULES, backups={"destination": moved})
+    assert team.scenario.wait(900, lambda: states(team) == ["Current", "Former"])
+
+    team.api.delete(SECRET, "tokens.default")
+    assert team.scenario.wait(300, lambda: "tokens.default" in team.message("BackupAccessGranted"))
+    assert team.condition("BackupAccessGranted") == "True CredentialsIssued"
+    team.api.delete(SECRET, "new.default")
+    assert team.scenario.wait(300, lambda: team.condition("BackupAccessGranted") == "False ClassSecretMissing")

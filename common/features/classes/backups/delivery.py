@@ -40,6 +40,14 @@ _NO_ACCESS = "Backups and restores cannot run"
 _KEPT_ACCESS = "This cluster keeps the access that it had, but would not get it again if it were recreated"
 
 
+class Findings(NamedTuple):
+    """What is wrong with the access of a cluster."""
+
+    current: list[SpecFinding]
+    former: list[SpecFinding]
+    """These concern only the destinations of earlier revisions, which no recovery reads."""
+
+
 class _Verdict(NamedTuple):
     """Whether a cluster may use its folder in one destination."""
 
@@ -65,17 +73,19 @@ class Delivery:
         self._lookup = world.lookup or Lookup(client)
         self._platform = PlatformSecrets(self._lookup)
 
-    async def run(self) -> list[SpecFinding]:
+    async def run(self) -> Findings:
         """Bring the Secrets up to date, and return what is wrong. Raises Conflict if one has changed meanwhile."""
         backups = self._grant.backups
         verdicts = {place: await self._judge(place) for place in self._grant.places}
-        findings = []
+        current = []
+        former: list[SpecFinding | None] = []
         needs_keys = any(one.source for place, one in verdicts.items() if place != backups.copy_destination)
         if backups.client_encryption is not None and needs_keys:
-            findings.append(await self._deliver_keys(backups.client_encryption))
+            current.append(await self._deliver_keys(backups.client_encryption))
         for place, verdict in verdicts.items():
+            findings = former if place in self._grant.earlier else current
             findings.append(await self._deliver_credentials(place, verdict) or verdict.finding)
-        return list(filter(None, findings))
+        return Findings(list(filter(None, current)), list(filter(None, former)))
 
     async def _judge(self, place: ClassDestination) -> _Verdict:
         """A cluster gets access only to a folder that is known to be its own, and loses it only to a known owner."""

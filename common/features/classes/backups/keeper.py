@@ -13,9 +13,9 @@ from typing import override
 from common.control.errors.failures import failure_of
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import Condition, Plan
+from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
-from common.control.verdict import failing_condition
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
 from common.features.classes.backups.owner import FOLDER_TAKEN, Decision
 from common.kube.client import Client
@@ -99,7 +99,8 @@ class BackupAccessKeeper(Upkeep):
         delay = RETRY_SECONDS
         try:
             async with self._slots:
-                findings = await Delivery(self._operator, resource, grant, decision, self._world, self._client).run()
+                delivery = Delivery(self._operator, resource, grant, decision, self._world, self._client)
+                current, former = await delivery.run()
         except Conflict:
             delay = CONFLICT_RETRY_SECONDS
         except Exception as error:
@@ -107,20 +108,22 @@ class BackupAccessKeeper(Upkeep):
             failure = failure_of(error)
             access.condition = Condition(BACKUP_ACCESS, "False", failure.reason, failure.message)
         else:
-            access.condition = failing_condition(BACKUP_ACCESS, findings) if findings else _granted(grant)
-            delay = CHECK_SECONDS if all(one.reason == FOLDER_TAKEN for one in findings) else RETRY_SECONDS
+            access.condition = failing_condition(BACKUP_ACCESS, current) if current else _granted(grant, former)
+            delay = CHECK_SECONDS if all(one.reason == FOLDER_TAKEN for one in (*current, *former)) else RETRY_SECONDS
         access.due = self._world.now + delay
         access.task = None
         self._world.requeue(key)
 
 
-def _granted(grant: Grant) -> Condition:
+def _granted(grant: Grant, former: list[SpecFinding]) -> Condition:
     place = grant.backups.destination
     url = grant.folder_url(place)
     message = f"Secret {grant.credentials_secret(place)} has the credentials of this namespace for {url}"
     if any(one.gcs is not None for one in grant.places):
         message += ". The permissions of the Google service account were not checked"
-    return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message)
+    for finding in former:
+        message += f". Only for a former destination: {finding.message}"
+    return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message[:MAX_MESSAGE_LENGTH])
 
 
 def _reported(resource: CustomResource) -> Condition:

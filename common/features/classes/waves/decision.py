@@ -82,13 +82,13 @@ def _follow(census: Census, entries: Iterable[Tracked], context: Context) -> tup
     for entry in entries:
         if census.is_skipped(entry.uid):
             continue
-        result = tracking.follow(entry, census.get(entry.uid), context)
+        cluster = census.get(entry.uid)
+        result = tracking.follow(entry, cluster, context)
         if isinstance(result, Tracked):
             tracked.append(result)
-        elif result is Exit.PASSED:
-            verified.update(entry.fields)
-        elif result is Exit.PASSED_WITHOUT_BACKUP:
-            verified.update(set(entry.fields) - {BACKUPS})
+        elif cluster is not None and result is not Exit.RELEASED:
+            untried = {BACKUPS} if result is Exit.PASSED_WITHOUT_BACKUP else set()
+            verified.update(map(cluster.qualified, set(entry.fields) - untried))
     return tracked, tuple(sorted(verified))
 
 
@@ -120,7 +120,7 @@ def _readmit_superseded(census: Census, tracked: Sequence[Tracked], context: Con
     result = list(tracked)
     for index, entry in enumerate(tracked):
         cluster = census.get(entry.uid) if entry.state is State.SUPERSEDED else None
-        if cluster is not None and (context.is_stable or not _awaits_trial(cluster, result, context)):
+        if cluster is not None and (context.is_stable or not _awaits_trial(census, cluster, result, context)):
             result[index] = tracking.admit(cluster, census.wave_of(cluster), context)
     return result
 
@@ -129,17 +129,17 @@ def _admit_next(census: Census, wave: str, tracked: Sequence[Tracked], context: 
     result = list(tracked)
     for cluster in _untracked(census, wave, tracked, *CANDIDATES):
         is_full = sum(entry.state in _HOLDING_SLOT for entry in result) >= census.rollout.concurrency(wave)
-        if is_full or len(result) >= MAX_TRACKED or _awaits_trial(cluster, result, context):
+        if is_full or len(result) >= MAX_TRACKED or _awaits_trial(census, cluster, result, context):
             break
         result.append(tracking.admit(cluster, wave, context))
     return result
 
 
-def _awaits_trial(cluster: ClusterSummary, tracked: Iterable[Tracked], context: Context) -> bool:
+def _awaits_trial(census: Census, cluster: ClusterSummary, tracked: Iterable[Tracked], context: Context) -> bool:
     """Only one cluster at a time gets a change that none has verified."""
     current = (entry for entry in tracked if entry.revision == context.revision)
-    is_running = any(tracking.is_trial(entry.fields, context) for entry in current)
-    return is_running and tracking.is_trial(cluster.changes, context)
+    is_running = any(tracking.is_trial(census.get(entry.uid) or cluster, entry.fields, context) for entry in current)
+    return is_running and tracking.is_trial(cluster, cluster.changes, context)
 
 
 def _untracked(census: Census, wave: str, tracked: Iterable[Tracked], *groups: Group) -> Iterator[ClusterSummary]:

@@ -12,7 +12,7 @@ from common.control.key import Key, owner_key
 from common.control.operator import World
 from common.control.plan import Refused
 from common.control.reconcile.bookkeeping import resource_key
-from common.features.classes.api import ClassSpec, class_revision
+from common.features.classes.api import ClassSpec, class_revision, section_name
 from common.features.classes.namespaces import namespace_labels
 from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.features.classes.rollout import Rollout, stored_rollout
@@ -90,6 +90,7 @@ def _summarize(
     return ClusterSummary(
         key=key,
         uid=meta.uid,
+        section="" if cluster.kind is cluster_class.spec.cluster_kinds[0] else section_name(cluster.kind),
         created=epoch(meta.creation_timestamp),
         labels=meta.labels,
         namespace_labels=labels_of_namespace,

@@ -66,6 +66,8 @@ class ClusterSummary(Struct, frozen=True, kw_only=True):
 
     key: Key
     uid: str
+    section: str = ""
+    """The section of the class for its kind. It is empty for the first kind."""
     created: float = 0.0
     labels: Mapping[str, str] = {}
     namespace_labels: Mapping[str, str] | None = {}
@@ -91,6 +93,10 @@ class ClusterSummary(Struct, frozen=True, kw_only=True):
     def name(self) -> str:
         """The cluster as namespace/name."""
         return f"{self.key.namespace}/{self.key.name}"
+
+    def qualified(self, field: str) -> str:
+        """Return a field as the status lists it once it is verified. One kind verifies nothing for another."""
+        return f"{self.section}.{field}" if self.section else field
 
     def overrides(self, fields: Iterable[str]) -> str:
         """Return a digest of what it sets itself in these fields."""

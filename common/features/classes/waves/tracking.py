@@ -65,9 +65,10 @@ def admit(cluster: ClusterSummary, wave: str, context: Context) -> Tracked:
     )
 
 
-def is_trial(fields: Collection[str], context: Context) -> bool:
-    """Whether no cluster has shown yet that the change of these fields works."""
-    return not context.verified_fields or any(field not in context.verified_fields for field in fields)
+def is_trial(cluster: ClusterSummary, fields: Collection[str], context: Context) -> bool:
+    """Whether no cluster of this kind has shown yet that the change of these fields works."""
+    verified = context.verified_fields
+    return not verified or any(cluster.qualified(field) not in verified for field in fields)
 
 
 def follow(entry: Tracked, cluster: ClusterSummary | None, context: Context) -> Tracked | Exit:
@@ -167,7 +168,7 @@ def _fail(entry: Tracked, cluster: ClusterSummary, context: Context, reason: str
         return _enter(entry, State.FAILED, context, reason)  # it would only be admitted again
     if context.is_stable and cluster.health is Health.REJECTED:
         return Exit.RELEASED  # such as a downgrade, which must not keep the revert from the other clusters
-    if entry.was_unhealthy and not is_trial(entry.fields, context):
+    if entry.was_unhealthy and not is_trial(cluster, entry.fields, context):
         return Exit.RELEASED
     return _enter(entry, State.FAILED, context, reason)
 
@@ -182,7 +183,7 @@ def _awaits_backup(entry: Tracked, cluster: ClusterSummary, context: Context) ->
     """Only the first cluster waits for its second copy, or each would add a period of that schedule to the rollout."""
     if BACKUPS not in entry.fields:
         return False
-    is_first = BACKUPS not in context.verified_fields and not context.is_stable
+    is_first = cluster.qualified(BACKUPS) not in context.verified_fields and not context.is_stable
     return cluster.trial is Trial.AWAITS_SNAPSHOT or (cluster.trial is Trial.AWAITS_COPY and is_first)
 
 

@@ -321,3 +321,12 @@ def test_the_status_stays_small_for_a_thousand_clusters():
         admitted = fleet.finish(*admitted)
     assert len(fleet.status.clusters) == MAX_TRACKED
     assert len(msgspec.json.encode([fleet.status, fleet.condition])) < 32_000
+
+
+def test_a_field_that_one_kind_has_verified_is_tried_again_on_another():
+    fleet = Fleet("dev/alerts prod/a prod/b prod/c", maxConcurrent=3)
+    fleet.set("dev/alerts", section="alertmanager")
+    assert fleet.edit("new") == ["dev/alerts"]
+    assert fleet.finish_and_soak("dev/alerts") == ["prod/a"]
+    assert fleet.finish_and_soak("prod/a") == ["prod/b", "prod/c"]
+    assert fleet.status.verified_fields == ("alertmanager.version", "version")

@@ -22,6 +22,8 @@ REHEARSAL_CONFIGURED = "RehearsalConfigured"
 RESTORE_FROM_PENDING = "RestoreFromPending"
 CLASS_APPLIED = "ClassApplied"
 WITHIN_CLASS_LIMITS = "WithinClassLimits"
+CLASS_LIMIT_EXCEEDED = "ClassLimitExceeded"
+DESTINATION_DIFFERS = "DestinationDiffers"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
     STANDBY, OPERATIONS_IN_PROGRESS,

@@ -47,7 +47,16 @@ def with_the_replicated_application(monkeypatch):
         monkeypatch.setattr(module, "applications", lambda: known)
 
 
+def ask_for_recovery(scenario):
+    """Without it, the report warns that a recovery would wait."""
+    if isinstance(scenario.adapter, Prometheus):
+        scenario.user.annotate("triad.dev/restore-from", "optional")
+    else:
+        scenario.user.edit({"spec": {"restoreFrom": {"optional": True}}})
+
+
 def state_objectives(scenario):
+    ask_for_recovery(scenario)
     if isinstance(scenario.adapter, Prometheus):
         scenario.user.annotate(RECOVERY_OBJECTIVES, f"maxDataLoss: {LIMIT_SECONDS}s")
     else:

@@ -15,7 +15,7 @@ from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus
 from tests.conformance.replicated.adapter import Cache
 from tests.conformance.test_first_snapshot import edit_schedule
-from tests.conformance.test_objectives import condition, reported, with_the_replicated_application
+from tests.conformance.test_objectives import ask_for_recovery, condition, reported, with_the_replicated_application
 
 __all__ = ["with_the_replicated_application"]
 APPLICATIONS = [Etcd, ElasticsearchAdapter, Prometheus, Cache]
@@ -44,6 +44,7 @@ class Storage:
 def met(application):
     """A cluster that meets its objective, and whose schedule does not come due."""
     with open_scenario(type(application.__name__, (Storage, application), {"schedule": "@yearly"})) as scenario:
+        ask_for_recovery(scenario)
         scenario.user.submit()
         state_loss(scenario, "1d")
         becomes(scenario, "Met", "True", seconds=600)

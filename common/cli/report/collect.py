@@ -15,7 +15,7 @@ from common.cli.features.status import status_module
 from common.cli.features.values import value
 from common.cli.report.entries import Report, build_entry, class_of, worst_first
 from common.cli.report.freshness import Operators
-from common.cli.report.objectives import stated_restore_from
+from common.cli.report.objectives import asks_for_data, stated_restore_from
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import observed_generation
 from common.features.backups.api import Destination
@@ -96,6 +96,7 @@ class _Runs:
             has_separate_schedules=has_separate_schedules,
             rehearsals=[value(run, dict, "status") for run in (self._rehearsals or {}).get(key, ())],
         )
+        evidence = replace(evidence, awaits_choice=not asks_for_data(cluster))
         if not self._application.has_backups:
             return replace(evidence, knows_schedules=True)
         is_hidden = has_separate_schedules and self._snapshots is None

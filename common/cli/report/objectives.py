@@ -42,6 +42,12 @@ def stated_restore_from(cluster: Cluster) -> object:
     return _spec(cluster).get("restoreFrom", record.defaults.get("restoreFrom"))
 
 
+def asks_for_data(cluster: Cluster) -> bool:
+    """Whether the manifest says where a new cluster gets its data. The separate schedules of a class imply it."""
+    record = stored_record(cluster.status) or _NO_CLASS
+    return stated_restore_from(cluster) is not None or bool(record.schedules or _spec(cluster).get("standby"))
+
+
 def _annotation(cluster: Cluster, record: ClassRecord, key: str) -> str | None:
     return value(cluster.object, dict, "metadata", "annotations").get(key, record.annotations.get(key))
 

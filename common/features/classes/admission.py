@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.control.plan import Refused
 from common.features.classes.api import ClassSpec, class_revision
 from common.features.classes.rollout import HALTED, RolloutStatus, State, Tracked, stored_rollout
-from common.features.classes.waves.changes import changed_fields
+from common.features.classes.waves.changes import changed_fields, leaves_a_location
 from common.features.classes.waves.decision import admitted_uids, is_halted
 from common.resources.kind import CustomResource
 from common.workload.manifests import to_unstructured
@@ -46,6 +46,15 @@ def for_new_clusters(cluster_class: CustomResource[ClassSpec]) -> CustomResource
         return cluster_class
     stable = msgspec.json.decode(cluster_class.status["stableSpec"], type=type(spec))
     return replace(cluster_class, spec=replace(spec, defaults=stable.defaults, backups=stable.backups))
+
+
+def recovers_elsewhere(cluster_class: CustomResource[ClassSpec], cluster: CustomResource, revision: str) -> bool:
+    """Whether a cluster with this revision of a valid class would miss its backups if it were created again."""
+    try:
+        stable = for_new_clusters(cluster_class)
+        return class_revision(stable.spec) != revision and leaves_a_location(stable, cluster)
+    except Refused:
+        return True
 
 
 def stable_spec(cluster_class: CustomResource[ClassSpec], rollout: RolloutStatus) -> str:

@@ -18,6 +18,7 @@ from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
+from common.features.classes.admission import recovers_elsewhere
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
 from common.features.classes.choice import Choice, choose, is_default
@@ -136,7 +137,8 @@ class Classes(ClassHook[World]):
             missed = None if plan.rejects_spec else await observe_missed_class(self._kind, key, submitted, world)
             return None if missed is None else Plan(conditions=(missed,))
         choice = await self.choice(key, submitted, world)
-        applied = class_condition(choice, is_rejected=plan.rejects_spec)
+        is_elsewhere = self._recovers_elsewhere(submitted, choice, world)
+        applied = class_condition(choice, is_rejected=plan.rejects_spec, recovers_elsewhere=is_elsewhere)
         conditions = [schedule_settings_condition(submitted, self._kind) or applied]
         in_effect = accepted_spec.accepted_fallback(submitted) if plan.rejects_spec else submitted
         if in_effect is not None and (found := await self._violations(in_effect, world, with_workload=True)):
@@ -150,6 +152,12 @@ class Classes(ClassHook[World]):
     async def choice(self, key: Key, cluster: CustomResource, world: World) -> Choice:
         """Return the class of a cluster, and what keeps the cluster from following it."""
         return choose(await observe_class(self._kind, key, cluster, world))
+
+    def _recovers_elsewhere(self, cluster: CustomResource, choice: Choice, world: World) -> bool:
+        cluster_class = world.custom[self._kind.key].get("", choice.name)
+        if cluster_class is None or choice.record is None or choice.obstacle is not None:
+            return False
+        return recovers_elsewhere(cluster_class, cluster, choice.record.revision)
 
     async def _next_record(self, key: Key, cluster: CustomResource, world: World) -> ClassRecord | None:
         record = (await self.choice(key, cluster, world)).record

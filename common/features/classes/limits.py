@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from common.control.plan import SpecFinding
 from common.control.spec.accepted_spec import fields_in_effect
+from common.control.verdict import CLASS_LIMIT_EXCEEDED
 from common.json_types import JsonMapping
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.class_record import ClassRecord, Limits
@@ -18,7 +19,6 @@ from common.resources.validate import format_path
 from common.workload.mounts import walk
 from common.workload.registry import image_tag
 
-LIMIT_EXCEEDED = "ClassLimitExceeded"
 _NEEDS_BACKUPS = "requires backups."
 _VERSION_TAG = re.compile(r"v?\d")
 
@@ -51,7 +51,7 @@ def spec_violations(
     if unprotected:
         field = "spec.snapshots" if hasattr(cluster.spec, "snapshots") else "spec"
         problems.append((field, f"{_NEEDS_BACKUPS} {unprotected}"))
-    return _findings(record, problems)
+    return _findings(CLASS_LIMIT_EXCEEDED, record, problems)
 
 
 def workload_violations(
@@ -72,7 +72,7 @@ def workload_violations(
         problem = f"allows volumes of at most {limits.max_volume_size}, but PVC {name} has {quantity}"
         field = next(iter(support.volumes(cluster.spec)), "spec.storage")
         problems.append((field, f"{problem}. Move to smaller volumes, or ask its owner to raise maxVolumeSize"))
-    return _findings(record, problems)
+    return _findings("RunsOutsideLimits", record, problems)
 
 
 def is_new(violation: SpecFinding, known: Sequence[SpecFinding]) -> bool:
@@ -92,9 +92,9 @@ def container_images(fields: JsonMapping, containers: Collection[str]) -> dict[s
     }
 
 
-def _findings(record: ClassRecord, problems: Iterable[_Problem]) -> list[SpecFinding]:
+def _findings(reason: str, record: ClassRecord, problems: Iterable[_Problem]) -> list[SpecFinding]:
     return [
-        SpecFinding(LIMIT_EXCEEDED, f"{field}: Class {record.name} {problem}", field, error=False)
+        SpecFinding(reason, f"{field}: Class {record.name} {problem}", field, error=False)
         for field, problem in problems
     ]
 

@@ -6,7 +6,7 @@ import msgspec
 
 from common.control.plan import Condition, SpecFinding
 from common.control.spec import accepted_spec
-from common.control.verdict import CLASS_APPLIED, failing_condition
+from common.control.verdict import CLASS_APPLIED, DESTINATION_DIFFERS, failing_condition
 from common.features.classes.backups.overrides import separate_schedules
 from common.features.classes.choice import (
     Choice,
@@ -21,7 +21,7 @@ from common.resources.class_meta import Origin, class_field
 from common.resources.kind import CustomResource, Kind
 
 
-def class_condition(choice: Choice, *, is_rejected: bool) -> Condition | None:
+def class_condition(choice: Choice, *, is_rejected: bool, recovers_elsewhere: bool = False) -> Condition | None:
     """Return the condition of a cluster that has a record of its class. A wait for one is a rejection."""
     record = choice.record
     if record is None or not choice.name or choice.is_waiting:
@@ -35,6 +35,12 @@ def class_condition(choice: Choice, *, is_rejected: bool) -> Condition | None:
     if is_rejected:
         message = f"The spec with {taken} is not accepted; see the Accepted condition."
         return Condition(CLASS_APPLIED, "Unknown", "SpecNotAccepted", message)
+    if recovers_elsewhere:
+        message = (
+            f"Reconciled with {taken}. If the cluster were lost now, it would not get the destinations of that "
+            "revision again, and could miss its newest backups. That ends when it has the class's stable revision."
+        )
+        return Condition(CLASS_APPLIED, "True", DESTINATION_DIFFERS, message)
     if choice.pending_revision:
         message = f"Reconciled with {taken}. Revision {choice.pending_revision} has not reached this cluster yet."
         return Condition(CLASS_APPLIED, "True", "RevisionPending", message)

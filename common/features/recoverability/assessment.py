@@ -19,6 +19,10 @@ from common.text import epoch, format_names
 Protection = Literal["Continuous", "Scheduled", "Unscheduled", "Pending", "None", "Unknown", "Standby", "Copy"]
 WITHOUT_OWN_DATA = ("Standby", "Copy")
 NO_SCHEDULE = "No schedule takes snapshots"
+_AWAITS_CHOICE = (
+    "After a loss, the same manifest would wait for you to choose a restore. Set restoreFrom to {optional: true}, "
+    "or for a Prometheus the annotation triad.dev/restore-from to optional"
+)
 MAX_CLOCK_SKEW_SECONDS = 300
 _BACKUP_CONDITIONS = frozenset(
     {"SnapshotsSucceed", STREAM_CONDITION, "DrillFailed", "CopiesSucceed", "Possible", "Superseded"}
@@ -131,6 +135,8 @@ def _problems(evidence: Evidence, shards: Sequence[Sources], protection: Protect
         yield "The cluster has no backup of its own in its current destination yet"
     elif not evidence.schedules:
         yield NO_SCHEDULE
+    if evidence.awaits_choice and evidence.schedules:
+        yield _AWAITS_CHOICE
     yield from filter(None, (sources.omitted for sources in shards))
     for schedule in evidence.schedules:
         if reason := why_not_counted(schedule):

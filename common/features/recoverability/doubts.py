@@ -5,7 +5,14 @@ A recovery reads every destination of the spec before it restores, so one good s
 
 from collections.abc import Iterator, Sequence
 
-from common.control.verdict import CLASS_APPLIED, RESTORE_FROM_PENDING, UPGRADE_REHEARSED
+from common.control.verdict import (
+    CLASS_APPLIED,
+    CLASS_LIMIT_EXCEEDED,
+    DESTINATION_DIFFERS,
+    RESTORE_FROM_PENDING,
+    UPGRADE_REHEARSED,
+    WITHIN_CLASS_LIMITS,
+)
 from common.features.backups.schedules.readability import POSSIBLY_UNREADABLE
 from common.features.recoverability.evidence import BACKUP_ACCESS, STREAM_CONDITION, Evidence, StoredCondition
 from common.features.recoverability.proof import failed_drill
@@ -21,6 +28,13 @@ _CONSEQUENCES = {
     (BACKUP_ACCESS, "False"): "A recovered cluster may not get its credentials or keys",
     (RESTORE_FROM_PENDING, "True"): "A new cluster would follow restoreFrom, and not recover these backups",
     ("Superseded", "True"): "A recovery would wait, because a standby has replaced the cluster",
+}
+_CONSEQUENCES_BY_REASON = {
+    (WITHIN_CLASS_LIMITS, CLASS_LIMIT_EXCEEDED): "A recovered cluster would be rejected by the limits of its class",
+    (
+        CLASS_APPLIED,
+        DESTINATION_DIFFERS,
+    ): "A recovered cluster would get other destinations from its class",
 }
 _STORAGE_CONDITIONS = ("SnapshotsSucceed", "CopiesSucceed", STREAM_CONDITION)
 
@@ -56,4 +70,5 @@ def _consequence(condition: StoredCondition) -> str:
     is_failing = condition.type in _STORAGE_CONDITIONS and condition.status == "False"
     if is_failing and condition.reason in POSSIBLY_UNREADABLE:
         return _UNREADABLE
-    return _CONSEQUENCES.get((condition.type, condition.status), "")
+    by_reason = _CONSEQUENCES_BY_REASON.get((condition.type, condition.reason), "")
+    return _CONSEQUENCES.get((condition.type, condition.status), by_reason)

@@ -123,6 +123,8 @@ class Evidence(Struct, frozen=True, kw_only=True):
     """Whether a status describes an earlier generation of the cluster, or of a resource with a schedule."""
     starts_empty: bool = False
     """Whether the manifest tells every new cluster to ignore the backups."""
+    awaits_choice: bool = False
+    """Whether the manifest asks for no restore, so that a new cluster would wait beside its backups."""
     shards: int = 1
     conditions: tuple[StoredCondition, ...] = ()
     """Those of the cluster, followed by those of its schedules."""

@@ -8,7 +8,7 @@ from common.features.backups.formats import listing
 from common.keys import class_keys
 from common.kube.resource import CRON_JOB, JOB
 from common.resources.class_record import stored_record
-from common.testing.kubernetes.documents import at
+from common.testing.kubernetes.documents import at, condition_of
 from common.testing.kubernetes.pods import ProcessExit
 from common.workload.manifests import encode_data
 from tests.conformance.classes.fleet import SOAK_SECONDS, open_fleet
@@ -150,3 +150,22 @@ def test_plan_prints_clusters_that_are_alike_once(fleet):
         assert output.count("spec.snapshots[yearly].destination.azure.account: platform -> archive") == 1
         assert "Alike      2 more: default/second, default/second-too" in output
         assert "(from the class)" not in output
+
+
+@BOTH_KINDS_OF_SCHEDULE
+def test_a_cluster_says_when_its_recovery_would_search_the_destination_of_another_revision(fleet):
+    def reasons():
+        return [condition_of(fleet.cluster(name), "ClassApplied")["reason"] for name in WAVES.values()]
+
+    start(fleet)
+    edit(fleet, retention={"count": 9})
+    fleet.reach("Soaking")
+    assert reasons() == ["RevisionCurrent", "RevisionPending"]
+    fleet.reach("RolloutComplete")
+
+    manifest = class_with(fleet, account="archive")
+    manifest["spec"]["rollout"]["skip"] = ["default/second"]
+    fleet.api.apply(manifest, "platform")
+    fleet.reach("Soaking")
+    assert reasons() == ["DestinationDiffers", "RevisionPending"]
+    fleet.wait(lambda: reasons() == ["RevisionCurrent", "DestinationDiffers"], 2 * SOAK_SECONDS)

@@ -121,6 +121,7 @@ def test_the_limits_judge_what_runs_and_not_only_the_spec(team):
     team.api.patch(PVC, volume, {"spec": {"resources": {"requests": {"storage": "600Gi"}}}})
     team.apply(paused=True, version=team.versions[1], **team.sized(5))
     team.apply_class(defaults={"version": team.versions[1]}, limits=limits)
+    assert team.condition("WithinClassLimits") == "False RunsOutsideLimits"
     message = team.message("WithinClassLimits")
     assert f"{team.version(0)}, which still runs" in message
     assert "requires at least 5, but the cluster runs" in message

@@ -4,6 +4,7 @@ from common.cli.clusters import parse_reference
 from common.cli.doctor.survey import Survey
 from common.cli.report.collect import collect
 from common.keys.core_keys import INSTALLATION
+from common.keys.user_keys import RESTORE_FROM
 from common.kube.errors import Forbidden
 from common.kube.resource import NAMESPACE
 from common.workload.installation import lease_annotations
@@ -51,6 +52,10 @@ def _metadata(reference):
 def cluster(kind, reference, *conditions, objectives=None, **status):
     found = samples.manifest(kind, *conditions, **{"snapshots": [], **status}) | {"metadata": _metadata(reference)}
     found["metadata"]["annotations"] = started("15")
+    if kind == "prometheus":
+        found["metadata"]["annotations"][RESTORE_FROM] = "optional"
+    else:
+        found["spec"]["restoreFrom"] = {"optional": True}
     if objectives is not None:
         found["spec"]["recoveryObjectives"] = objectives
     return found

@@ -6,6 +6,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.plan import Refused
+from common.features.backups.api import SnapshotSchedule
+from common.features.backups.locations.records import ClusterName
 from common.features.classes.api import ClassSpec
 from common.features.classes.backups.defaults import SCHEDULES
 from common.features.classes.backups.grant import recorded_grant
@@ -37,6 +39,17 @@ def changed_fields(cluster_class: CustomResource[ClassSpec], cluster: CustomReso
     before, after = ({**one.metadata.annotations, **_fields(one)} for one in (cluster, updated))
     changed = frozenset(name for name in {*before, *after} if before.get(name) != after.get(name))
     return changed | {BACKUPS} if _needs_trial(cluster, updated) else changed
+
+
+def leaves_a_location(cluster_class: CustomResource[ClassSpec], cluster: CustomResource) -> bool:
+    """Whether the cluster backs up to a place that it would not have with this class. Raises Refused."""
+    return not _addresses(cluster) <= _addresses(with_class_record(cluster, resolve(cluster_class, cluster)))
+
+
+def _addresses(cluster: CustomResource) -> set[tuple[str, str]]:
+    name = ClusterName(cluster.metadata.namespace, cluster.metadata.name)
+    schedules = () if cluster.spec is None else _fields(cluster).get(SCHEDULES) or ()
+    return set(map(name.address, msgspec.convert(schedules, list[SnapshotSchedule])))
 
 
 def with_backup_trial(record: ClassRecord, cluster: CustomResource, now: float) -> ClassRecord:

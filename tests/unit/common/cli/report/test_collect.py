@@ -142,3 +142,16 @@ def test_the_objectives_of_a_class_apply_under_the_clusters_own():
 def test_a_rejected_edit_does_not_loosen_an_objective():
     accepted = base64.b64encode(zlib.compress(json.dumps({"recoveryObjectives": {"maxDataLoss": "1s"}}).encode()))
     assert limits(idle_etcd("Accepted=False InvalidSpec", lastAcceptedSpec=accepted.decode())) == {"maxDataLoss": "1s"}
+
+
+@pytest.mark.parametrize(
+    ("spec", "result"),
+    [({}, "Warning"), ({"restoreFrom": {"optional": True}}, "Met"), ({"standby": {"promote": True}}, "Met")],
+)
+def test_a_cluster_is_not_green_if_its_manifest_would_wait_for_a_choice(spec, result):
+    found = idle_etcd(objectives={"maxDataLoss": "1d"})
+    found["spec"] = {name: value for name, value in found["spec"].items() if name != "restoreFrom"} | spec
+    report = report_of([found, *operator("etcd")])
+    (entry,) = report.clusters
+    assert (entry.result, report.passes) == (result, True)
+    assert any("restoreFrom" in problem for problem in entry.problems) == (result == "Warning")

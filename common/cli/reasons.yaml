@@ -171,6 +171,10 @@
     DefaultClassMissed: The cluster has no backups, because it started without the default class. | Name that class, or set
       the class to an empty string.
     ClassLimitExceeded: The spec breaks a limit of its class. | Change the field that the message names.
+    RunsOutsideLimits: The spec is within the limits of its class, but the running pods or their PVCs are not. | Follow the
+      message.
+    DestinationDiffers: A recreated cluster would get another revision of its class, which does not search its
+      destinations. | Let the rollout finish, and stop skipping or pausing the cluster.
     RevisionCurrent: The cluster has the current revision of its class.
     RevisionPending: The class has a revision that has not reached the cluster yet.
     SpecNotAccepted: The spec with the recorded revision is rejected. | Correct what `Accepted` names, in the cluster or in
@@ -286,7 +290,7 @@
       limit.
     AlreadyRestored: The same restore has already succeeded. It is blocked because it would overwrite newer data. |
       Delete it, or set the annotation `triad.dev/run` to a new value to run it again.
-    Imported: The restore was imported by a backup tool and may have run before, so it is blocked. | Delete it, or set
+    Imported: The restore came from a backup or GitOps tool and may have run before, so it is blocked. | Delete it, or set
       the annotation `triad.dev/run` to a new value to run it.
     BucketMissing: The bucket or container does not exist. | Create it. The operators never create one.
     AccessDenied: The object store rejects the keys or the role. | Check the Secret of the destination, the

@@ -127,7 +127,7 @@
 - name: An untried change reaches several clusters at once
   edits:
   - file: common/features/classes/waves/decision.py
-    before: return is_running and tracking.is_trial(cluster.changes, context)
+    before: return is_running and tracking.is_trial(cluster, cluster.changes, context)
     after: return False
   caught_by: tests/unit/common/features/classes/waves/test_decision.py::test_each_changed_field_is_first_tried_on_one_cluster
 

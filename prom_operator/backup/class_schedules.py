@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 import msgspec
 from msgspec import Struct
 
-from common.sdk import Apply, CustomResource, Delete, JsonDict, ObjectMeta, Step, owned_object
+from common.sdk import Apply, BackupLocation, CustomResource, Delete, JsonDict, ObjectMeta, Step, owned_object
+from common.sdk.backups import known_locations
 from common.sdk.classes import separate_schedules
 from common.sdk.rehearsal import is_copy
 from common.sdk.resources import core_keys
@@ -25,6 +26,8 @@ class ClassSchedules(Struct, frozen=True):
     """Their manifests. A user's own resource of the same name takes the place of one."""
     missing: frozenset[str] = frozenset()
     obsolete: tuple[ObjectMeta, ...] = ()
+    inherited: tuple[BackupLocation, ...] = ()
+    """The locations of schedules that the class no longer has. Their resources stay until the first one lists them."""
     is_scheduled: bool = False
     """Whether the class has any schedule."""
 
@@ -39,14 +42,25 @@ def class_schedules(server: CustomResource, snapshots: Sequence[CustomResource])
     """Compare the schedules that a Prometheus has recorded with the PrometheusSnapshots of its namespace."""
     schedules = [] if is_copy(server.metadata) else separate_schedules(server, ScheduleList).schedules
     manifests = {one["metadata"]["name"]: one for one in (_manifest(server, schedule) for schedule in schedules)}
-    own = {one.metadata.name: one.metadata for one in snapshots if _is_of_server(one.metadata, server)}
+    own = {one.metadata.name: one for one in snapshots if _is_of_server(one.metadata, server)}
     foreign = {one.metadata.name for one in snapshots} - own.keys()
+    desired = [name for name in manifests if name not in foreign]
+    removed = [one for name, one in own.items() if name not in manifests]
+    successor = own.get(desired[0]) if desired else None
+    unlisted = {one.metadata.name: _unlisted_locations(one, successor) if desired else [] for one in removed}
     return ClassSchedules(
-        desired=tuple(manifest for name, manifest in manifests.items() if name not in foreign),
+        desired=tuple(manifests[name] for name in desired),
         missing=frozenset(manifests.keys() - own.keys() - foreign),
-        obsolete=tuple(meta for name, meta in own.items() if name not in manifests),
+        obsolete=tuple(one.metadata for one in removed if not unlisted[one.metadata.name]),
+        inherited=tuple(location for locations in unlisted.values() for location in locations),
         is_scheduled=bool(schedules),
     )
+
+
+def _unlisted_locations(removed: CustomResource, successor: CustomResource | None) -> list[BackupLocation]:
+    listed = {(one.url, one.schedule["name"]) for one in (known_locations(successor) if successor else ())}
+    stored = (one for one in known_locations(removed) if one.newest_time)
+    return [one for one in stored if (one.url, one.schedule["name"]) not in listed]
 
 
 def class_schedule_steps(schedules: ClassSchedules) -> Iterator[Step]:

@@ -21,7 +21,7 @@ def outgoing_cron_jobs(observed: SnapshotObservation, source: SnapshotSource, *,
         spec = replace(observed.spec, destination=schedule.destination, retention=schedule.retention)
         yield build_cron_job(
             cron_job_name(observed.key.name, shard_name(source.replica.shard) + location.suffix),
-            as_outgoing(snapshot_task(replace(observed, spec=spec), source), location),
+            as_outgoing(snapshot_task(replace(observed, spec=spec), source, schedule=schedule.name), location),
             schedule.schedule,
             suspend=suspend or schedule.suspend,
             time_zone=schedule.time_zone,

@@ -35,11 +35,17 @@ DEADLINE_SECONDS = 21600.0
 
 
 def snapshot_task(
-    observed: SnapshotObservation, source: SnapshotSource, peers: Sequence[SnapshotSource] = (), role: str = ""
+    observed: SnapshotObservation,
+    source: SnapshotSource,
+    peers: Sequence[SnapshotSource] = (),
+    role: str = "",
+    *,
+    schedule: str = "",
 ) -> JobTemplate:
     """Return the template of a Job that reads one replica.
 
-    It first compares the `peers`, which include its own replica and start with the chosen one.
+    It first compares the `peers`, which include its own replica and start with the chosen one. `schedule` is
+    the name to store the snapshot under, if that is not the resource's.
     """
     owner = observed.meta
     spec = observed.spec
@@ -47,6 +53,8 @@ def snapshot_task(
     options = _command_options(observed, source)
     if len(peers) > 1:
         options["peer"] = [f"{peer.replica.number}={_url(peer.replica, owner.namespace)}" for peer in peers]
+    if schedule:
+        options["schedule"] = schedule
     if role == FALLBACK:  # two replicas may upload in the same second
         options["label"] = f"{owner.name}-replica-{replica.number}"
     labels = standard_labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)

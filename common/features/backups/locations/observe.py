@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.control.operator import World
 from common.control.spec.accepted_spec import is_paused
-from common.features.backups.api import SnapshotSchedule, TimeSpan
+from common.features.backups.api import BackupLocation, SnapshotSchedule, TimeSpan
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.locations.history import History
 from common.features.backups.locations.jobs import LOCATIONS_APPLICATION, with_result
@@ -34,11 +34,13 @@ def with_locations[T: SnapshotEntry](
     cluster: ObjectMeta | None = None,
     shards: Sequence[str] = (),
     streams: Mapping[str, TimeSpan] = {},
+    inherited: Sequence[BackupLocation] = (),
 ) -> ObservedSnapshots[T]:
     """Add the locations of a resource's schedules, and its former ones.
 
     A snapshot resource gives its `cluster`, and the `shards` under whose names its Jobs report. `streams` has the
-    window of each continuous backup, by the name of its schedule.
+    window of each continuous backup, by the name of its schedule. `inherited` has the locations of a resource that
+    this one replaces.
     """
     if not has_locations(resource.kind):
         return snapshots
@@ -51,7 +53,7 @@ def with_locations[T: SnapshotEntry](
     name = ClusterName.of(resource)
     history = History(
         cluster=name,
-        previous=with_recalled(previous, key, name, runs),
+        previous=with_recalled((*previous, *inherited), key, name, runs),
         schedules=schedules,
         now=world.now,
         stored={one.name: span for one in schedules if (span := _stored(snapshots, one, shards)) is not None},

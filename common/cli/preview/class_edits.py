@@ -7,17 +7,14 @@ from contextlib import suppress
 from functools import partial
 from itertools import product
 
-from msgspec import convert
 from msgspec.structs import replace
 
 from common.cli.preview.diff import changes
 from common.cli.preview.effects import submitted
 from common.cli.preview.result import Preview
-from common.cli.preview.retention import retention_losses
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.engine.forecast.result import Forecast
-from common.features.backups.api import SnapshotSchedule
 from common.features.classes.admission import admitting
 from common.features.classes.api import class_revision
 from common.features.classes.waves.census import Census, Group
@@ -81,15 +78,9 @@ async def assume_rollouts(
 
 
 def with_revision(preview: Preview, key: Key, before: World, after: World) -> Preview:
-    """Add what the revision changes in a cluster, and what the schedules that are generated for it then delete."""
-    old, new = (submitted(world, key) for world in (before, after))
-    losses = retention_losses(preview.kind, key.name, _separate_schedules(old), _separate_schedules(new))
-    forecast = replace(preview.forecast, data_loss=(*preview.forecast.data_loss, *losses))
-    return replace(preview, changes=tuple(changes(values_in_effect(old), values_in_effect(new))), forecast=forecast)
-
-
-def _separate_schedules(cluster: CustomResource) -> list[SnapshotSchedule]:
-    return convert(cluster.class_record.schedules if cluster.class_record else [], list[SnapshotSchedule])
+    """Add what the revision changes in a cluster."""
+    old, new = (values_in_effect(submitted(world, key)) for world in (before, after))
+    return replace(preview, changes=tuple(changes(old, new)))
 
 
 async def _assume_revision(

@@ -1,15 +1,20 @@
 """What the deletion of one object does to the data and the backups of the live clusters."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
 
 from common.cli.preview.worlds import Worlds
 from common.control.operator import World
 from common.control.reconcile.bookkeeping import resource_key
 from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.api import SnapshotSchedule, StorageLocation
-from common.features.classes.observe_schedules import effective_schedules
+from common.features.backups.locations.records import former_locations, schedule_of
+from common.features.classes.backups.platform_secrets import Purpose
+from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.features.recoverability.assessment import assess
-from common.kube.resource import NAMESPACE, POD, PVC, SECRET, STATEFUL_SET, Resource
+from common.keys import class_keys
+from common.kube.resource import CRD, NAMESPACE, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource, Kind
 from common.text import format_names
 
@@ -17,10 +22,13 @@ _CLASS = (
     "Its clusters keep their defaults and their backups. One that is created again, as after the loss of its "
     "namespace, waits until the class is back."
 )
+_ROOT_KEY = "It is the root key of a class. Without it, the backups of a lost namespace cannot be decrypted"
 
 
 def deletion_forecast(resource: Resource, namespace: str, name: str, worlds: Sequence[Worlds]) -> Forecast:
-    """Return the effects. Those of a Namespace, Secret or PVC are empty if it concerns no cluster."""
+    """Return the effects. Those of a CRD, Namespace, Secret or PVC are empty if it concerns no cluster."""
+    if resource == CRD:
+        return _of_definition(name, worlds)
     namespace = name if resource == NAMESPACE else namespace
     for loaded in worlds:
         kinds = [kind for kind in loaded.before.kinds if kind.resource == resource]
@@ -44,9 +52,30 @@ def deletion_forecast(resource: Resource, namespace: str, name: str, worlds: Seq
     )
 
 
+def root_key_forecast(name: str, labels: Mapping[str, object]) -> Forecast | None:
+    """Return the loss if a Secret is a root key. Its label decides, because backups outlive a class's revision."""
+    is_root_key = labels.get(class_keys.CLASS_SECRET) == Purpose.ENCRYPTION
+    return Forecast(data_loss=(DataLoss(SECRET.kind, name, _ROOT_KEY),)) if is_root_key else None
+
+
 def _clusters(namespace: str, world: World) -> Iterator[CustomResource]:
     for kind in world.kinds:
         yield from world.custom[kind.key].of(namespace) if kind.is_cluster else ()
+
+
+def _of_definition(name: str, worlds: Sequence[Worlds]) -> Forecast:
+    """The resources are not listed: a tool may delete the CRD long after the plan, and in namespaces it cannot see."""
+    for world in (loaded.before for loaded in worlds):
+        for kind in (kind for kind in world.kinds if kind.resource.qualified_name == name):
+            deleted = f"Kubernetes deletes every {kind.resource.kind} with it"
+            if kind.is_cluster:
+                why = f"{deleted}, and each volume that is not retained"
+            elif kind in schedule_kinds(world):
+                why = f"{deleted}, so their backups stop"
+            else:
+                return Forecast(messages=(f"{deleted}.",))
+            return Forecast(data_loss=(DataLoss(CRD.kind, name, why),))
+    return Forecast()
 
 
 def _of_resource(kind: Kind, namespace: str, name: str, world: World) -> Forecast:
@@ -101,17 +130,31 @@ def _of_input(resource: Resource, name: str, cluster: CustomResource, world: Wor
     messages = []
     if resource == PVC and any(pvc.metadata.name == name for pvc in world.owned(resource_key(cluster), PVC)):
         losses.append(DataLoss(PVC.kind, name, f"It has data of {subject}"))
-    for schedule in effective_schedules(cluster, world):
-        backups = f"backups of schedule {schedule.spec.name} of {subject}"
-        encryption = schedule.spec.destination.client_encryption
+    current = [schedule.spec for schedule in effective_schedules(cluster, world)]
+    former = list(_former_schedules(cluster, world))
+    in_use = {place.secret_name for schedule in current for place in _places(schedule)}
+    for schedule in (*current, *former):
+        is_former = schedule not in current
+        backups = f"{'earlier ' if is_former else ''}backups of schedule {schedule.name} of {subject}"
+        encryption = schedule.destination.client_encryption
         if resource == SECRET and encryption is not None and encryption.secret_name == name:
             losses.append(DataLoss(SECRET.kind, name, f"It has the keys that decrypt the {backups}"))
-        for place in _places(schedule.spec):
+        for place in _places(schedule):
             if resource == PVC and place.volume is not None and place.name == name:
                 losses.append(DataLoss(PVC.kind, name, f"It has the {backups}"))
             if resource == SECRET and place.secret_name == name:
-                messages.append(f"The {backups} fail without it, unless the schedule names another Secret.")
+                if name not in in_use:
+                    losses.append(DataLoss(SECRET.kind, name, f"The {backups} cannot be read without it"))
+                elif not is_former:
+                    messages.append(f"The {backups} fail without it, unless the schedule names another Secret.")
     return Forecast(data_loss=tuple(losses), messages=tuple(messages))
+
+
+def _former_schedules(cluster: CustomResource, world: World) -> Iterator[SnapshotSchedule]:
+    meta = cluster.metadata
+    kinds = schedule_kinds(world) if cluster.kind.isolate_copy is not None else ()
+    for resource in (cluster, *(run for kind in kinds for run in world.runs(kind, meta.namespace, meta.name))):
+        yield from (replace(schedule_of(location), copy=None) for location in former_locations(resource.status))
 
 
 def _places(schedule: SnapshotSchedule) -> list[StorageLocation]:

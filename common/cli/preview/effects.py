@@ -96,7 +96,7 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
-    forecast = with_location_effects(forecast, edit)
+    forecast = await with_location_effects(forecast, edit)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.

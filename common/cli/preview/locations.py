@@ -1,12 +1,14 @@
 """Predicts what becomes of the backups in the locations that an edit leaves."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
+from common.cli.preview.keys import lost_keys
+from common.cli.preview.retention import retention_losses
 from common.engine.forecast.result import DataLoss, Forecast
-from common.features.backups.api import BackupLocation, Retention
+from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule
 from common.features.backups.locations.history import History
 from common.features.backups.locations.records import (
     ClusterName,
@@ -19,29 +21,46 @@ from common.features.backups.locations.records import (
 from common.features.backups.schedules.observe import find_missing_secrets
 from common.features.backups.schedules.observed_locations import FormerLocation
 from common.features.classes.backups.grant import recorded_grant
+from common.features.classes.observe_schedules import effective_schedules
+from common.features.classes.schedules import EffectiveSchedule
 from common.resources.kind import CustomResource
 from common.text import timestamp
 
+LAST_SCHEDULE = (
+    "The last schedule is removed, so nothing is backed up any more, and a cluster that is created from this "
+    "manifest does not find the earlier backups"
+)
 
-def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
+
+async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
     """Add a note for each location that the edit leaves, and a loss if it takes away the access to one."""
     before = edit.before.resource(edit.key)
     after = edit.after.resource(edit.key)
-    if before is None or after is None or None in (before.spec, after.spec) or not has_locations(after.kind):
+    if before is None or after is None or None in (before.spec, after.spec):
         return forecast
-    history = History(
-        cluster=ClusterName.of(after),
-        previous=_previous(before, edit.after.now),
-        schedules=schedules_of(after.spec, edit.key.name),
-        now=edit.after.now,
-    )
-    in_spec = {history.cluster.digest(schedule_of(one)): one for one in history.previous if one.state == "Current"}
-    losses = list(_undecryptable(history, in_spec))
-    if in_spec and not history.schedules:
-        losses.append(
-            "The last schedule is removed, so nothing is backed up any more, and a cluster that is created from this "
-            "manifest does not find the earlier backups"
-        )
+    kind = after.kind.resource.kind
+    now = edit.after.now
+    if has_locations(after.kind):
+        cluster = ClusterName.of(after)
+        schedules = schedules_of(after.spec, edit.key.name)
+        previous = _previous(before, now)
+        has_schedule = bool(schedules)
+    elif after.kind.classes is not None:
+        cluster = ClusterName(edit.key.namespace, edit.key.name)
+        old = effective_schedules(before, edit.before)
+        new = effective_schedules(after, edit.after)
+        schedules = _generated(new)
+        previous = tuple(_previous_of_generated(cluster, old, now))
+        has_schedule = bool(new)
+        expired = retention_losses(kind, edit.key.name, _generated(old), schedules)
+        forecast = replace(forecast, data_loss=(*forecast.data_loss, *expired))
+    else:
+        return forecast
+    history = History(cluster=cluster, previous=previous, schedules=schedules, now=now)
+    in_spec = {cluster.digest(schedule_of(one)) for one in previous if one.state == "Current"}
+    losses, unknown = await lost_keys(history, edit)
+    if in_spec and not has_schedule:
+        losses.append(LAST_SCHEDULE)
     messages = []
     for location in history.former():
         is_left = location.digest in in_spec
@@ -49,8 +68,17 @@ def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
             losses.append(f"The backups in {location.status.url} can no longer be restored: {cause}")
         elif is_left:
             messages.append(_describe(location))
-    data_loss = (DataLoss(after.kind.resource.kind, edit.key.name, why) for why in losses)
-    return replace(forecast, data_loss=(*forecast.data_loss, *data_loss), messages=(*forecast.messages, *messages))
+    return replace(
+        forecast,
+        data_loss=(*forecast.data_loss, *(DataLoss(kind, edit.key.name, why) for why in dict.fromkeys(losses))),
+        messages=(*forecast.messages, *messages),
+        unknown=(*forecast.unknown, *unknown),
+    )
+
+
+def _generated(schedules: Sequence[EffectiveSchedule]) -> list[SnapshotSchedule]:
+    """A user's own resource has a preview of its own."""
+    return [one.spec for one in schedules if not one.is_independent]
 
 
 def _previous(before: CustomResource, now: float) -> tuple[BackupLocation, ...]:
@@ -61,13 +89,14 @@ def _previous(before: CustomResource, now: float) -> tuple[BackupLocation, ...]:
     return tuple(replace(one, newest_time=one.newest_time or timestamp(now)) for one in known)
 
 
-def _undecryptable(history: History, in_spec: dict[str, BackupLocation]) -> Iterator[str]:
-    for schedule in history.schedules:
-        location = in_spec.get(history.cluster.digest(schedule))
-        if location is None or schedule.destination.client_encryption is not None:
-            continue
-        if schedule_of(location).destination.client_encryption is not None:
-            yield f"The backups in {location.url} can no longer be restored: they need clientEncryption to be decrypted"
+def _previous_of_generated(
+    cluster: ClusterName, schedules: Sequence[EffectiveSchedule], now: float
+) -> Iterator[BackupLocation]:
+    for one in (one for one in schedules if not one.is_independent):
+        if one.resource is None:  # the user may be unable to list it
+            yield cluster.current(one.spec, newest_time=timestamp(now))
+        else:
+            yield from _previous(one.resource, now)
 
 
 def _lost_access(
@@ -112,6 +141,7 @@ def _describe(location: FormerLocation) -> str:
     end = "and then expire under the retention that they have now"
     if schedule.retention == Retention() or not location.successors:
         end = "and do not expire"
-    secrets = () if location.sharers else schedule.destination.secret_names
+    in_use = {name for one in location.sharers for name in one.destination.secret_names}
+    secrets = [name for name in schedule.destination.secret_names if name not in in_use]
     needs = f" They need Secret {' and '.join(secrets)} as it is." if secrets else ""
     return f"{start} stay restorable with `triad restore`, {end}.{needs}"

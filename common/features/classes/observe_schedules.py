@@ -8,8 +8,10 @@ from msgspec.structs import replace
 from common.control.operator import World
 from common.features.backups.api import SCHEDULES_FIELD, SnapshotSchedule
 from common.features.classes.backups.defaults import SCHEDULES
+from common.features.classes.backups.overrides import separate_schedules
 from common.features.classes.schedules import EffectiveSchedule
 from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
+from common.json_types import JsonDict
 from common.keys import core_keys
 from common.resources.kind import CustomResource, Kind
 from common.workload.copies import is_copy
@@ -39,16 +41,25 @@ def effective_schedules(cluster: CustomResource, world: World) -> list[Effective
 def _separate_schedules(kind: Kind, cluster: CustomResource, world: World) -> Iterator[EffectiveSchedule]:
     """The record is ahead of the resources that are generated from it. A user's resource takes the place of one."""
     meta = cluster.metadata
-    for fields in cluster.class_record.schedules if cluster.class_record else ():
+    for fields in _of_class(cluster, world):
         name = f"{meta.name}-{fields['name']}"
         found = world.custom[kind.key].get(meta.namespace, name)
         if found is None or _is_generated(found):
             schedule = replace(msgspec.convert(fields, SnapshotSchedule), name=name)
-            yield EffectiveSchedule(schedule, _evidence(cluster, found))
+            yield EffectiveSchedule(schedule, _evidence(cluster, found), resource=found)
     for run in world.runs(kind, meta.namespace, meta.name):
         for schedule in () if _is_generated(run) else run.spec.as_schedules(run.metadata.name):
             evidence = _evidence(cluster, run)
-            yield EffectiveSchedule(replace(schedule, suspend=run.spec.suspend), evidence, is_independent=True)
+            yield EffectiveSchedule(
+                replace(schedule, suspend=run.spec.suspend), evidence, is_independent=True, resource=run
+            )
+
+
+def _of_class(cluster: CustomResource, world: World) -> Iterator[JsonDict]:
+    """Yield the schedules of the class with the cluster's own settings, as the operator generates them."""
+    for kind in (kind for kind in world.kinds if kind.is_class):
+        if (type_ := kind.spec.backup_support.separate_schedules.get(cluster.kind)) is not None:
+            yield from separate_schedules(cluster, type_).schedules
 
 
 def _is_generated(run: CustomResource) -> bool:

@@ -9,6 +9,7 @@ from common.features.backups.schedules.risks import destination_risks
 from common.features.backups.schedules.rules import schedule_finding
 from common.features.recoverability.assessment import assess
 from common.features.recoverability.evidence import Evidence
+from common.resources.kind import CustomResource
 from common.text import timestamp
 
 
@@ -20,6 +21,8 @@ class EffectiveSchedule(NamedTuple):
     """It lists no other schedule."""
     is_independent: bool = False
     """Whether it is a user's own resource, which no edit of the cluster or its class changes."""
+    resource: CustomResource | None = None
+    """The resource that carries out a separate schedule, once it exists."""
 
 
 def why_unprotected[T: SnapshotEntry](

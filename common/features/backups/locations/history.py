@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.api import BackupLocation, SnapshotSchedule, TimeSpan
+from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule, TimeSpan
 from common.features.backups.locations.records import ClusterName, schedule_of
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.observation import SnapshotEntry
@@ -70,11 +70,16 @@ class History(Struct, frozen=True, kw_only=True):
     def _describe(self, status: BackupLocation, schedule: SnapshotSchedule) -> FormerLocation:
         cluster = self.cluster
         sharers = tuple(one for one in self.schedules if cluster.address(one) == cluster.address(schedule))
-        if sharers:  # the spec has the access that works today
-            schedule = replace(schedule, destination=sharers[0].destination)
+        if sharers:  # the spec has the access that works today, but perhaps not the keys of the earlier backups
+            access = sharers[0].destination
+            keys = schedule.destination.client_encryption or access.client_encryption
+            schedule = replace(schedule, destination=replace(access, client_encryption=keys))
             destination = cluster.current(schedule).schedule["destination"]
             status = replace(status, schedule=status.schedule | {"destination": destination})
         namesakes = [one for one in self.schedules if one.name == schedule.name]
+        if schedule.suspend and not namesakes:  # it deleted nothing, and removing it does not ask for that either
+            schedule = replace(schedule, retention=Retention())
+            status = replace(status, schedule=status.schedule | {"retention": {}})
         active = [one for one in self.schedules if not one.suspend]
         successors = sorted(namesakes or active or self.schedules, key=lambda one: one not in sharers)
         ends = (self.stored[one.name].end if one.name in self.stored else "" for one in successors)

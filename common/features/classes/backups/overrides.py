@@ -2,13 +2,17 @@
 
 from typing import NamedTuple
 
+import msgspec
+
 from common.control.annotations.values import parse_yaml
+from common.features.backups.api import SnapshotSchedule
 from common.json_types import JsonDict
 from common.keys import user_keys
 from common.resources.class_merge import merge_schedules, without_paths
 from common.resources.kind import CustomResource
 from common.resources.validate import find_faults
 from common.text import format_names
+from common.workload.schedule import is_never_due, schedule_error
 
 MAX_ANNOTATION_LENGTH = 8192
 
@@ -25,13 +29,26 @@ class SeparateSchedules(NamedTuple):
 
 def separate_schedules(cluster: CustomResource, type_: object) -> SeparateSchedules:
     """Return the recorded schedules with the settings in the annotation. `type_` is the type of their list."""
-    recorded = [] if cluster.class_record is None else cluster.class_record.schedules
+    record = cluster.class_record
+    recorded = [] if record is None else record.schedules
     text = cluster.metadata.annotations.get(user_keys.SNAPSHOTS, "")
-    merged = _merged(recorded, text, type_) if text else recorded
+    if not text:
+        return SeparateSchedules(recorded)
+    merged = _merged(recorded, text, type_)
+    # Unlike a spec, an annotation has no accepted predecessor to which a rejection could fall back.
+    needs_backups = record is not None and record.limits.backups_required and any(map(_runs, recorded))
+    if needs_backups and not isinstance(merged, str) and not any(map(_runs, merged)):
+        merged = "The class requires backups, so one of its schedules must keep running."
     if not isinstance(merged, str):
         return SeparateSchedules(merged)
     unlimited = [without_paths(schedule, ("retention", "copy.retention")) for schedule in recorded]
     return SeparateSchedules(unlimited, merged)
+
+
+def _runs(fields: JsonDict) -> bool:
+    schedule = msgspec.convert(fields, SnapshotSchedule)
+    cron = schedule.schedule
+    return not (schedule.suspend or schedule_error(cron, schedule.time_zone) or is_never_due(cron))
 
 
 def _merged(recorded: list[JsonDict], text: str, type_: object) -> list[JsonDict] | str:

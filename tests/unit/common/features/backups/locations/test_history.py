@@ -4,11 +4,11 @@ import msgspec
 import pytest
 
 from common.control.key import Key
-from common.features.backups.api import SnapshotSchedule, TimeSpan
+from common.features.backups.api import Retention, SnapshotSchedule, TimeSpan
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.locations.history import History
 from common.features.backups.locations.recall import recall_job_name, with_recalled
-from common.features.backups.locations.records import ClusterName
+from common.features.backups.locations.records import ClusterName, schedule_of
 from common.features.backups.schedules.observed_locations import LocationRun
 from common.text import epoch
 
@@ -62,6 +62,34 @@ def test_a_removed_schedule_waits_for_every_other_one():
     waiting = advance([used(schedule("old"))], *others, stored={"a": at(3)})
     assert waiting[-1].state == "Outgoing"
     assert advance(waiting, *others, stored={"a": at(3), "b": at(3)})[-1].state == "Former"
+
+
+@pytest.mark.parametrize("was_moved", [False, True])
+def test_removing_a_suspended_schedule_expires_nothing(was_moved):
+    archive = {"name": "archive", "suspend": True, "retention": {"maxAge": "7d"}}
+    other = schedule("one", "other")
+    locations = [used(schedule("old", **archive)), used(other)]
+    if was_moved:
+        locations = advance(locations, schedule("new", **archive), other, stored={"other": at(3)})
+    history = History(cluster=DB, previous=locations, schedules=[other], now=epoch(at(3)))
+    (former,) = history.former()
+    assert former.schedule.retention == schedule_of(former.status).retention == Retention()
+
+
+def test_a_schedule_that_is_moved_and_resumed_keeps_its_retention():
+    week = {"maxAge": "7d"}
+    moved = advance([used(schedule("old", suspend=True, retention=week))], schedule("new", retention=week))
+    assert moved[-1].schedule["retention"] == week
+
+
+@pytest.mark.parametrize("keys", [{}, {"clientEncryption": {"secretName": "other"}}], ids=str)
+def test_a_renamed_schedule_leaves_the_earlier_backups_their_keys(keys):
+    encryption = {"clientEncryption": {"secretName": "keys"}}
+    renamed = schedule("old", "renamed", destination={"secretName": "new", **keys})
+    _, former = advance([used(schedule("old", destination=encryption))], renamed)
+    assert (
+        schedule_of(former).destination == schedule("old", destination={"secretName": "new", **encryption}).destination
+    )
 
 
 def test_hourly_snapshots_count_against_a_daily_schedule_once_a_day():

@@ -45,6 +45,7 @@ async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
         schedules = schedules_of(after.spec, edit.key.name)
         previous = _previous(before, now)
         has_schedule = bool(schedules)
+        forgotten = []
     elif after.kind.classes is not None:
         cluster = ClusterName(edit.key.namespace, edit.key.name)
         old = effective_schedules(before, edit.before)
@@ -52,6 +53,7 @@ async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
         schedules = _generated(new)
         previous = tuple(_previous_of_generated(cluster, old, now))
         has_schedule = bool(new)
+        forgotten = _forgotten(cluster, previous, new)
         expired = retention_losses(kind, edit.key.name, _generated(old), schedules)
         forecast = replace(forecast, data_loss=(*forecast.data_loss, *expired))
     else:
@@ -66,6 +68,11 @@ async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
         is_left = location.digest in in_spec
         if cause := _lost_access(edit, before, after, location, is_left=is_left):
             losses.append(f"The backups in {location.status.url} can no longer be restored: {cause}")
+        elif location.digest in forgotten:
+            losses.append(
+                f"No recovery would find the backups in {location.status.url}, because {location.schedule.name} is "
+                "deleted with its status. To keep them, suspend the schedule instead of removing or renaming it"
+            )
         elif is_left:
             messages.append(_describe(location))
     return replace(
@@ -79,6 +86,16 @@ async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
 def _generated(schedules: Sequence[EffectiveSchedule]) -> list[SnapshotSchedule]:
     """A user's own resource has a preview of its own."""
     return [one.spec for one in schedules if not one.is_independent]
+
+
+def _forgotten(
+    cluster: ClusterName, previous: Sequence[BackupLocation], remaining: Sequence[EffectiveSchedule]
+) -> list[str]:
+    """Return the digests of the locations that only the status of a deleted schedule resource names."""
+    names = {one.spec.name for one in remaining}
+    addresses = {cluster.address(one.spec) for one in remaining}
+    deleted = (one for one in map(schedule_of, previous) if one.name not in names)
+    return [cluster.digest(one) for one in deleted if cluster.address(one) not in addresses]
 
 
 def _previous(before: CustomResource, now: float) -> tuple[BackupLocation, ...]:

@@ -73,6 +73,16 @@ def test_ending_the_backups_of_a_class_or_their_encryption_is_data_loss(team):
 
 
 @PROMETHEUS
+def test_a_location_is_lost_only_with_the_resource_that_remembers_it(team):
+    start(team)
+    moved = ENCRYPTED | {"destination": AZURE | {"prefix": "moved"}}
+    renamed = HOURLY | {"name": "renamed"}
+    assert not losses(team, class_with(team, HOURLY, backups=moved))
+    assert not losses(team, class_with(team, renamed))
+    assert "No recovery would find" in losses(team, class_with(team, renamed, backups=moved))
+
+
+@PROMETHEUS
 def test_a_users_own_resource_counts_as_a_remaining_schedule(team):
     start(team, keeps_own=True)
     assert "The last schedule is removed" not in losses(team, class_with(team))

@@ -11,17 +11,18 @@ from common.cli.applications import applications, applications_for
 from common.cli.features.values import value
 from common.cli.preview import files
 from common.cli.preview.coverage import FLUX_GROUP, Ledger, group_and_kind
-from common.cli.preview.deletion import deletion_forecast
+from common.cli.preview.deletion import deletion_forecast, root_key_forecast
 from common.cli.preview.result import Preview
+from common.cli.preview.schedules import with_ended_backups
 from common.cli.preview.worlds import Overlay, Worlds, load_worlds
 from common.cli.session import Session
 from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.kube.errors import Forbidden
-from common.kube.resource import NAMESPACE, PVC, SECRET, Resource
+from common.kube.resource import CRD, NAMESPACE, PVC, SECRET, Resource
 from common.manifests.document import Document
 
-_OF_ANY_APPLICATION = (NAMESPACE, PVC, SECRET)
+_OF_ANY_APPLICATION = (CRD, NAMESPACE, PVC, SECRET)
 """The built-in kinds whose deletion can take data or backups with it."""
 _PRUNING_PROTECTIONS = (
     (f"{FLUX_GROUP}/name", f"{FLUX_GROUP}/prune", "disabled"),
@@ -45,10 +46,10 @@ def removed_documents(base: Sequence[Document], present: Sequence[Document], nam
 
 
 def preview_removals(
-    removed: Sequence[Document], namespace: str, session: Session | None, ledger: Ledger
+    removed: Sequence[Document], present: Sequence[Document], namespace: str, session: Session | None, ledger: Ledger
 ) -> list[Preview]:
     """Return a preview for each of these objects that concerns the operators. `session` is None under --offline."""
-    resources = files.previewed_kinds(removed) | {(PVC.api_version, PVC.kind): PVC}
+    resources = files.previewed_kinds(removed) | {(one.api_version, one.kind): one for one in (CRD, PVC)}
     for unchecked in Ledger().close(removed, (), resources).unchecked:
         if unchecked.cause == "unrendered":
             ledger.add(replace(unchecked, message=_UNRENDERED))
@@ -68,6 +69,8 @@ def preview_removals(
             if protection := _protection(live):
                 note = f"Its manifest was removed, but {protection} keeps it from being pruned."
                 previews.append(replace(preview, action="unchanged", forecast=Forecast(messages=(note,))))
+            elif root_key := root_key_forecast(preview.name, value(live, dict, "metadata", "labels")):
+                previews.append(replace(preview, forecast=root_key))
             else:
                 deleted[preview] = resource
     if session is not None and deleted:
@@ -77,6 +80,7 @@ def preview_removals(
         }
         relevant = (one for one in deleted if deleted[one] not in _OF_ANY_APPLICATION or forecasts[one] != Forecast())
         previews += (replace(one, forecast=forecasts[one]) for one in relevant)
+        previews = with_ended_backups(previews, present, namespace, worlds)
     return previews
 
 

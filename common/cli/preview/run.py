@@ -117,7 +117,9 @@ def _check(
     previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
     if removed:
-        previews += preview_removals(removed, resolver.namespace, None if request.offline else session, ledger)
+        previews += preview_removals(
+            removed, documents, resolver.namespace, None if request.offline else session, ledger
+        )
     for preview in previews:
         if preview.unchecked and preview.document is not None:
             ledger.name(preview.document, "absent" if request.offline else "unread", preview.unchecked, any_effect=True)

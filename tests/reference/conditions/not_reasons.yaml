@@ -18,7 +18,7 @@ Kubernetes resources and their limits: [
   PodResizeInProgress, PodResizePending, PriorityClass, RestartContainer,
 ]
 states of listed snapshots: [Archived, Complete, Corrupt, Partial]
-answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]
+answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor, Seed, New, Spent]
 states of a restored Prometheus PVC: [Abandoned, Unfinished]
 phases of the comparison of Prometheus replicas: [Comparing, Stopped, Finished]
 fields of storage responses: [ETag, EnumerationResults, ListBucketResult, Name, NextContinuationToken, NextMarker, Parts,

@@ -17,7 +17,8 @@ from etcd_operator.backup.unprotected import endangered_restore, suspended_sched
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 from etcd_operator.restore.objects import drill_cron_job
-from etcd_operator.restore.observation import RESTORING_MEMBERS
+from etcd_operator.restore.observation import RESTORING_MEMBERS, restore_from_id
+from etcd_operator.restore.recovery import MAX_HISTORY
 
 
 def etcd_backups(observed: Observation) -> Backups[EtcdSchedule, SnapshotTaken]:
@@ -80,7 +81,16 @@ def _volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
 def _search(observed: Observation) -> BackupSearch:
     restoring = observed.recovery_state.restoring
     ancestry = observed.history.ancestry if restoring is None else restoring.chosen.ancestry
-    return replace(observed.backup_search, ancestry=ancestry)
+    return replace(observed.backup_search, ancestry=ancestry, ignored_request=_ignored_request(observed))
+
+
+def _ignored_request(observed: Observation) -> bool:
+    """The ID of a restore depends on the UID, so the list says nothing about the start of a recreated resource."""
+    requested = observed.spec.restore_from
+    known = observed.recovery_state
+    if requested is None or observed.backup_search.inherits_data or known.in_progress:
+        return False
+    return len(known.finished) < MAX_HISTORY and not known.is_finished(restore_from_id(observed.meta.uid, requested))
 
 
 def _origin(observed: Observation) -> Origin:

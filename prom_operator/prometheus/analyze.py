@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from msgspec.structs import replace
-
 from common.sdk import Plan
 from common.sdk.engine import Outcome, combine
-from common.sdk.recovery import report_search
+from common.sdk.recovery import report_search, report_unused_request
 from prom_operator.backup.class_schedules import class_schedule_steps
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
 from prom_operator.prometheus.sidecar_secrets import first_secrets_annotation
 from prom_operator.prometheus.upgrade import record_v2_defaults
-from prom_operator.restore.backfill_rules import backfill_search, plan_backfill
+from prom_operator.restore.backfill_rules import plan_backfill, report_backfill
 from prom_operator.restore.initial_rules import (
     PROMETHEUS,
     await_initial_restore,
@@ -28,21 +26,20 @@ def analyze(observed: Observation) -> Plan:
 
 
 def _findings(observed: Observation, outcome: Outcome) -> Plan:
+    search = reported_search(observed)
+    origin = data_origin(observed)
+    request = report_unused_request(search, origin)
     if not outcome.is_accepted:
-        return report_search(reported_search(observed), PROMETHEUS, "undecided")
+        return combine(request, report_search(search, PROMETHEUS, "undecided"))
+    backfill = None if origin == "undecided" else report_backfill(observed)
     return combine(
         None if outcome.is_halted else plan_backfill(observed),
-        _report_search(observed),
+        request,
+        backfill or report_search(search, PROMETHEUS, origin),
         Plan(tuple(class_schedule_steps(observed.class_schedules))),
         Plan(annotations=first_secrets_annotation(observed)),
         None if outcome.is_halted else record_v2_defaults(observed),
     )
-
-
-def _report_search(observed: Observation) -> Plan:
-    if (search := backfill_search(observed)) is not observed.backup_search:
-        observed = replace(observed, backup_search=search)
-    return report_search(reported_search(observed), PROMETHEUS, data_origin(observed))
 
 
 def _apply(observed: Observation) -> Plan:

@@ -11,6 +11,7 @@ from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
 from common.sdk.recovery import BackupSearch
 from common.sdk.resources import user_keys
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
+from prom_operator.api.v1_restore import RecoverySource
 from prom_operator.backup.class_schedules import ClassSchedules
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext
@@ -21,7 +22,7 @@ from prom_operator.config.references import reloader_variables
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
 from prom_operator.prometheus import v2_defaults
-from prom_operator.restore.restored_volumes import STATE_ANNOTATION
+from prom_operator.restore.restored_volumes import STATE_ANNOTATION, UNFINISHED
 from prom_operator.server.defaults.size_limit import limited_spec
 from prom_operator.server.names import AGENT, COPY, RESTORED_COPY, SERVER, PrometheusNames
 from prom_operator.server.observation import Workload
@@ -32,8 +33,9 @@ MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
 
 
 class InitialRestore(Struct, frozen=True, kw_only=True):
-    """The PrometheusRestore that fills the volumes of a new Prometheus."""
+    """The PrometheusRestore that fills the volumes of a new Prometheus, or the last one that adds to them."""
 
+    name: str = ""
     phase: str = ""
     """Empty if there is none."""
     message: str = ""
@@ -46,14 +48,23 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     left_out: tuple[str, ...] = ()
     created_server: bool = False
     """Whether another restore has filled the volumes, and has then created the Prometheus."""
+    awaits_creator: bool = False
+    """Whether that restore has yet to report its result."""
     ancestry: str = ""
     """That of either restore, once it has succeeded."""
     oldest_sample: float | None = None
     """The time of the first sample that the other restore has reported, in seconds since the epoch."""
     is_backfill: bool = False
     """Whether it adds the samples to a server that had already started."""
+    restored: tuple[RecoverySource, ...] = ()
+    """The sources of the server's own restores that have succeeded."""
     has_later_schedule: bool = False
     """Whether a schedule was created after the search for backups had ended."""
+
+    @property
+    def lacks_data(self) -> bool:
+        """Whether a restore has created PVCs, and is not known to have filled them."""
+        return bool(self.pvcs_in(UNFINISHED)) and not (self.phase == "Succeeded" or self.created_server)
 
     def pvcs_in(self, state: str) -> list[str]:
         """Return the names of the PVCs in a state of restored_volumes.py."""

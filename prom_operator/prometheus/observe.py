@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
-from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name, key_prefix
+from common.sdk.backups import CREATED_BY_RESTORE, FINAL_PHASES, initial_restore_name, key_prefix
 from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
 from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, BackupSearch, Location, copy_location, observe_search
 from common.sdk.rehearsal import is_rehearsal_copy, original_of
@@ -179,15 +179,21 @@ def _observe_copy_source(key: Key, meta: ObjectMeta, world: World) -> CopySource
 
 def _observe_initial_restore(key: Key, resource: CustomResource, world: World) -> InitialRestore:
     meta = resource.metadata
-    restore_key = Key(v1_restore.KIND.key, key.namespace, initial_restore_name(meta))
-    restore = world.custom[restore_key.kind].get(key.namespace, restore_key.name)
+    restores = world.runs(v1_restore.KIND, key.namespace, key.name)
+    first = world.custom[v1_restore.KIND.key].get(key.namespace, initial_restore_name(meta))
+    backfills = [one for one in restores if one.spec.is_backfill and _is_owned_by(one.metadata, meta)]
+    restore = max(backfills, key=lambda one: one.metadata.creation_timestamp, default=first)
+    name = initial_restore_name(meta) if restore is None else restore.metadata.name
+    restore_key = Key(v1_restore.KIND.key, key.namespace, name)
+    succeeded = (one for one in (first, *backfills) if one is not None and one.status.get("phase") == "Succeeded")
+    recoveries = (one.spec.recovery for one in succeeded if one.spec is not None and one.spec.recovery is not None)
     status = {} if restore is None else {"phase": "Pending", **restore.status}
     pvcs = tuple(pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
     creator_uid = meta.annotations.get(CREATED_BY_RESTORE, "")
-    restores = world.runs(v1_restore.KIND, key.namespace, key.name) if creator_uid else ()
-    creator = next((one for one in restores if one.metadata.uid == creator_uid), None)
+    creator = next((one for one in restores if creator_uid and one.metadata.uid == creator_uid), None)
     parts = () if creator is None else creator.status.get("parts") or ()
     return InitialRestore(
+        name="" if restore is None else name,
         phase=status.get("phase", ""),
         message=status.get("message", ""),
         other_pvcs=_has_used_pvcs(pvcs, meta),
@@ -195,11 +201,17 @@ def _observe_initial_restore(key: Key, resource: CustomResource, world: World) -
         writing=any(pod.status.phase not in ("Succeeded", "Failed") for pod in world.owned(restore_key, POD)),
         left_out=tuple(status.get("leftOut") or ()),
         created_server=any(_was_filled_by(pvc, creator_uid, creator) for pvc in pvcs),
+        awaits_creator=creator is not None and creator.status.get("phase") not in FINAL_PHASES,
         ancestry=status.get("ancestry") or ("" if creator is None else creator.status.get("ancestry", "")),
         oldest_sample=min((epoch(part["samplesFrom"]) for part in parts if part.get("samplesFrom")), default=None),
         is_backfill=restore is not None and restore.spec is not None and restore.spec.is_backfill,
+        restored=tuple(source for recovery in recoveries for source in recovery.sources),
         has_later_schedule=_has_later_schedule(key, resource, world),
     )
+
+
+def _is_owned_by(restore: ObjectMeta, server: ObjectMeta) -> bool:
+    return restore.controller is not None and restore.controller.uid == server.uid
 
 
 def _has_later_schedule(key: Key, resource: CustomResource, world: World) -> bool:

@@ -14,22 +14,25 @@ from common.sdk.workload import to_unstructured
 from prom_operator.api import v1, v1_restore
 from prom_operator.api.v1_restore import Recovery, RecoverySource
 from prom_operator.prometheus.observation import Observation
+from prom_operator.restore.missing_history import continued_ancestry
 from prom_operator.server.observation import requested_bytes
 from prom_operator.server.volumes.usage import NEARLY_FULL
 
 
-def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfill: bool = False) -> str:
+def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfill_name: str = "") -> str:
     """Return the PrometheusRestore as JSON.
 
     A search Job of release 0.2.0 does not say whose backups it has found, so only the newest is restored then.
     """
+    backfill = bool(backfill_name)
+    ancestry = continued_ancestry(observed) if backfill else observed.backup_search.decision.ancestry
     recovery = Recovery(
         sources=[
             RecoverySource(destination=_destination(found), ids=sorted(found.source.ids), until=found.source.until)
             for found in results
             if found.source is not None and found.source.ids
         ],
-        ancestry=encode_ancestry(observed.backup_search.decision.ancestry) or "",
+        ancestry=encode_ancestry(ancestry) or "",
         volume_bytes=_volume_bytes(observed),
         backfill=backfill,
     )
@@ -41,7 +44,8 @@ def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfi
         "template": {},
         "jobs": to_unstructured(results[0].location.settings),
     }
-    return initial_restore_manifest(v1_restore.KIND.resource, v1.PROMETHEUS, observed.meta, without_nulls(spec))
+    kind = v1_restore.KIND.resource
+    return initial_restore_manifest(kind, v1.PROMETHEUS, observed.meta, without_nulls(spec), name=backfill_name)
 
 
 def _destination(found: Found) -> Destination:

@@ -33,6 +33,7 @@ from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.replica import volume_blocker
 from prom_operator.rehearsal.copy_objects import copy_restore
 from prom_operator.restore.initial_objects import recovery_manifest
+from prom_operator.restore.missing_history import server_ancestry
 from prom_operator.restore.restored_volumes import (
     ABANDONED,
     ANCESTRY_ANNOTATION,
@@ -40,7 +41,6 @@ from prom_operator.restore.restored_volumes import (
     STATE_ANNOTATION,
     UNFINISHED,
     UNKNOWN,
-    stored_ancestry,
 )
 from prom_operator.server.calls import CreateRestore
 
@@ -55,7 +55,7 @@ TOOL_DELAY_SECONDS = 30.0
 
 def data_origin(observed: Observation) -> Origin:
     """Return where the server's data comes from."""
-    if observed.spec.paused or observed.namespace_ends:
+    if observed.namespace_ends:
         return "undecided"
     if observed.initial_restore.phase == "Succeeded":
         return "data"
@@ -87,18 +87,14 @@ def _is_new(observed: Observation) -> bool:
     restore = observed.initial_restore
     if _has_started(observed) or restore.other_pvcs or restore.created_server:
         return False
-    return not observed.backup_search.concluded or (_lacks_data(observed) and not _found_no_backups(observed))
+    return not observed.backup_search.concluded or (
+        observed.initial_restore.lacks_data and not _found_no_backups(observed)
+    )
 
 
 def _found_no_backups(observed: Observation) -> bool:
     reported = observed.backup_search.reported
     return reported is not None and reported.reason == "NoEarlierBackups"
-
-
-def _lacks_data(observed: Observation) -> bool:
-    """Whether a restore has created PVCs, and is not known to have filled them."""
-    restore = observed.initial_restore
-    return bool(restore.pvcs_in(UNFINISHED)) and not (restore.phase == "Succeeded" or restore.created_server)
 
 
 def reported_search(observed: Observation) -> BackupSearch:
@@ -107,7 +103,7 @@ def reported_search(observed: Observation) -> BackupSearch:
     restore = observed.initial_restore
     if search.request.is_one_time:
         search = replace(search, ancestry=decode_ancestry(_ancestry(observed)))
-    if _lacks_data(observed) or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
+    if restore.lacks_data or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
         return replace(search, inherits_data=False)
     unknown = sorted(pvc.name for pvc in restore.pvcs if _desired_state(observed, pvc) == UNKNOWN)
     if unknown and not search.dismissed:
@@ -214,10 +210,10 @@ def _await_unfinished_volumes(observed: Observation) -> Plan | None:
     """Start on the volumes of an unfinished restore only if the user says so, and once nothing writes to them."""
     restore = observed.initial_restore
     if restore.phase != "Succeeded" and (restore.writing or restore.phase in ("Pending", "Restoring")):
-        name = initial_restore_name(observed.meta)
+        name = restore.name or initial_restore_name(observed.meta)
         return wait("Restoring", f"Waiting for PrometheusRestore {name} to stop. To cancel it, delete it")
     withdrawn = restore.phase == "Failed" and ANNOTATION not in observed.meta.annotations
-    if not _lacks_data(observed) or withdrawn or _starts_empty(observed):
+    if not restore.lacks_data or withdrawn or _starts_empty(observed):
         return None
     problem = f"The restore to PVC {format_names(restore.pvcs_in(UNFINISHED))} did not finish"
     if restore.other_pvcs:
@@ -234,7 +230,7 @@ def _desired_state(observed: Observation, pvc: ObjectMeta) -> str:
     restore = observed.initial_restore
     state = pvc.annotations.get(STATE_ANNOTATION, "")
     if state == UNFINISHED:
-        return ABANDONED if _lacks_data(observed) else COMPLETE
+        return ABANDONED if restore.lacks_data else COMPLETE
     if state or CREATED_BY_RESTORE not in pvc.annotations:
         return state
     # An earlier release has created it.
@@ -245,8 +241,7 @@ def _desired_state(observed: Observation, pvc: ObjectMeta) -> str:
 
 def _ancestry(observed: Observation) -> str:
     """Return the encoded ancestry. The PVCs of a server that starts empty on request appear only after the status."""
-    restore = observed.initial_restore
-    if recorded := restore.ancestry or stored_ancestry(restore.pvcs):
+    if recorded := encode_ancestry(server_ancestry(observed)):
         return recorded
     search = observed.backup_search
     if search.reported is None or search.reported.reason != STARTED_EMPTY:

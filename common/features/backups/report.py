@@ -13,6 +13,7 @@ from common.features.backups.copies.rules import copies_status, report_copies
 from common.features.backups.driver import Backups
 from common.features.backups.locations.records import locations_status
 from common.features.backups.recovery.rules import report_search
+from common.features.backups.recovery.unused_request import report_unused_request
 from common.features.backups.schedules.risks import with_risks
 from common.features.backups.schedules.rules import (
     SCHEDULE_SUSPENDED,
@@ -53,9 +54,11 @@ def report_backups(
         events=snapshot_events(snapshots, backups.describe),
         metrics={} if is_idle else _metrics(backups),
     )
-    origin = backups.origin() if is_accepted else "undecided"
-    search = report_search(backups.search(origin), backups.application, origin)
-    return combine(schedules, report_copies(snapshots, idle=is_idle), search)
+    origin = backups.origin() if rejection is None else "undecided"
+    advancing = origin if is_accepted else "undecided"
+    search = report_search(backups.search(advancing), backups.application, advancing)
+    request = report_unused_request(backups.search(origin), origin)
+    return combine(schedules, report_copies(snapshots, idle=is_idle), request, search)
 
 
 def _snapshots_condition(

@@ -141,7 +141,7 @@ async def forecast(edit: Edit) -> Forecast:
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
     messages += (*defaults_messages(before, after), *upgrade_messages(observed))
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
-    if isinstance(observed, Observation) and data_origin(observed) == "requested":
+    if isinstance(observed, Observation) and not observed.spec.paused and data_origin(observed) == "requested":
         messages.append(observed.backup_search.recovery_note)
     elif isinstance(observed, Observation):
         messages += observed.backup_search.notes

@@ -10,6 +10,7 @@ from common.features.backups.formats.result import BaseResult
 from common.features.backups.lineage.model import Branch, Inventory, decode_ancestry
 from common.features.backups.programs.list_program import search_result
 from common.sdk import timestamp
+from common.sdk.recovery import Lineage
 from common.testing.kubernetes.pods import ProcessExit
 from common.text import epoch
 from prom_operator.backup.job_results import (
@@ -91,10 +92,12 @@ class FakeJobs:
             return RestoreResult(shard=int(pod.option("shard")))
         pod.volume.data = self.bucket[key]
         self.unused_restores.add(pod.volume.data)
-        time = next(one.time for one in self.listed if one.key == key)
-        end = int(epoch(time)) * 1000
-        part = RestoredPart(key, time, end - 1000, end)
-        return RestoreResult(key=key, shard=int(pod.option("shard") or 0), parts=(part,))
+        chosen = next(one for one in self.listed if one.key == key)
+        end = int(epoch(chosen.time)) * 1000
+        part = RestoredPart(key, chosen.time, end - 1000, end)
+        lineage = Lineage(Inventory(backups=tuple(self.listed), branches=tuple(self.branches)))
+        ancestry = lineage.ancestry_from(chosen, timestamp(self.kubernetes.now))
+        return RestoreResult(key=key, shard=int(pod.option("shard") or 0), parts=(part,), ancestry=ancestry)
 
     def backfill(self, pod):
         yield TRANSFER_SECONDS
@@ -110,7 +113,9 @@ class FakeJobs:
         if pod.option("source"):
             if self.listed and not stored:
                 return None  # an added shard starts empty
-            ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids or [pod.option("owner-uid")]
+            source = msgspec.json.decode(pod.option("source"), type=RestoreSource)
+            ids = source.ids or [pod.option("owner-uid")]
+            stored = [one for one in stored if one.prefix == source.prefix] or stored
             stored = [one for one in stored if one.owner_uid in ids] or (stored if pod.option("owner-uid") else [])
         if not stored:
             raise failure("SnapshotMissing", code=2)

@@ -88,12 +88,28 @@ def judge_request(request: Request, lineage: Lineage, at_seed: Inventory | None)
     # The releases that recorded no request had neither `id` nor `empty`.
     if seed is None or request.id or not any(map(lineage.usable, lineage.writers)):
         return Use.NEW
-    restores = [one for one in ancestries if one.forks and not (one.request or one.promoted)]
-    restores = [one for one in restores if not one.time or epoch(one.time) >= seed.time]
+    restores = [one for one in ancestries if _fits_unrecorded(seed, one)]
     if seed.is_own:
         return _judge_own_seed(seed, restores)
     has_unrecorded_start = not all(map(lineage.restored_at, lineage.writers))
     return _judge_foreign_seed(seed, restores, lineage, at_seed, has_unrecorded_start=has_unrecorded_start)
+
+
+def may_have_restored(request: Request, ancestry: Ancestry | None) -> bool:
+    """Whether a release that recorded no request may have carried this one out, with this ancestry as the result."""
+    seed = request.seed
+    if seed is None or request.id:
+        return False
+    if ancestry is None:
+        return True
+    if not _fits_unrecorded(seed, ancestry):
+        return False
+    return not seed.is_own or seed.is_latest or _judge_own_seed(seed, [ancestry]) is not Use.NEW
+
+
+def _fits_unrecorded(seed: Seed, ancestry: Ancestry) -> bool:
+    is_unrecorded_restore = bool(ancestry.forks) and not (ancestry.request or ancestry.promoted)
+    return is_unrecorded_restore and (not ancestry.time or epoch(ancestry.time) >= seed.time)
 
 
 def _ancestries_with_backups(lineage: Lineage) -> Iterator[Ancestry]:

@@ -47,12 +47,18 @@ def initial_restore_name(cluster: ObjectMeta) -> str:
 
 
 def initial_restore_manifest(
-    kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: object, annotations: JsonMapping | None = None
+    kind: Resource,
+    cluster_kind: Resource,
+    cluster: ObjectMeta,
+    spec: object,
+    annotations: JsonMapping | None = None,
+    *,
+    name: str = "",
 ) -> str:
     """Return the restore resource that fills a new cluster, which owns it, as JSON."""
     owners = [owner_reference(cluster_kind, cluster)]
     metadata: JsonDict = {
-        "name": initial_restore_name(cluster),
+        "name": name or initial_restore_name(cluster),
         "namespace": cluster.namespace,
         "ownerReferences": owners,
     }

@@ -10,10 +10,8 @@ from common.control.combine import combine
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
-from common.control.verdict import RESTORE_FROM_PENDING
 from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Action, Source
-from common.features.backups.lineage.model import Ancestry
 from common.features.backups.recovery.search import (
     APPLICATION,
     AWAITED_RETRY_SECONDS,
@@ -76,28 +74,7 @@ def report_search(search: BackupSearch, application: SearchDriver, origin: Origi
     # The Jobs hold the result until the status does.
     in_use = search.searched if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
-    pending = () if awaited or searching else _unused_request(search, origin)
-    return combine(Plan(steps, conditions=pending, requeue_after=delay), _report(condition))
-
-
-def _unused_request(search: BackupSearch, origin: Origin) -> tuple[Condition, ...]:
-    """Report a request that a running cluster got later: a loss would carry it out, and recover nothing."""
-    request = search.request
-    ancestry = search.ancestry or Ancestry()
-    if origin not in ("empty", "data") or not (request.seed or request.empty == "Once"):
-        return ()
-    is_starting = not search.concluded and (search.recent or search.previewed or search.reported is not None)
-    if is_starting or not search.locations or request.has_started(ancestry):
-        return ()
-    started_empty = search.reported is not None and search.reported.reason == NO_BACKUPS
-    if not (request.empty or request.id or ancestry.request or started_empty):
-        return ()  # an earlier release may have carried it out
-    result = "start empty" if request.empty else "restore that source"
-    message = (
-        f"This cluster did not start with the request in {search.setting}. After a loss it would {result}, and not "
-        "recover its backups. Delete the cluster and its PVCs if you want that, or else set it to {optional: true}"
-    )
-    return (Condition(RESTORE_FROM_PENDING, "True", "RequestNotUsed", message),)
+    return combine(Plan(steps, requeue_after=delay), _report(condition))
 
 
 def _reports_left_out(search: BackupSearch) -> bool:

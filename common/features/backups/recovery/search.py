@@ -58,8 +58,8 @@ _LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
 
 Origin = Literal["empty", "requested", "unspecified", "data", "undecided"]
 """Where a cluster's data comes from: nowhere, a `restoreFrom` that has not finished, or a restore or import.
-It is unspecified while a new cluster that asks for no restore may not start empty. While it is undecided, or the
-cluster is paused, the search does not advance.
+It is unspecified while a new cluster that asks for no restore may not start empty. While it is undecided, the
+search does not advance.
 """
 
 
@@ -173,6 +173,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Whether a standby is to be promoted."""
     ancestry: Ancestry | None = None
     """Where the cluster got its data, if that is known."""
+    ignored_request: bool = False
+    """Whether the application's own list of restores shows that none was for the request."""
 
     @property
     def followed(self) -> str:

@@ -4,9 +4,9 @@ import pytest
 from msgspec.structs import replace
 
 from common.features.backups.lineage.decision import Action, Intent, Predecessor, decide
-from common.features.backups.lineage.model import Ancestry, Branch, OwnerRecord
+from common.features.backups.lineage.model import Ancestry, Branch, Fork, OwnerRecord
 from common.features.backups.lineage.ownership import Claim, judge_claim
-from common.features.backups.lineage.request import Request, Seed
+from common.features.backups.lineage.request import Request, Seed, may_have_restored
 from common.text import epoch
 from tests.support.lineage.records import at, backup, branch, holding, owner
 
@@ -176,3 +176,18 @@ def test_history_follows_a_rename(own, former, state, expected):
     found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), predecessor=predecessor)
     assert found.action is (Action.RESTORE if expected else Action.WAIT)
     assert [source.newest.name for source in found.sources[:1]] == ([expected] if expected else [])
+
+
+@pytest.mark.parametrize(
+    ("seed", "ancestry", "expected"),
+    [
+        (Seed(has_location=True), None, True),
+        (Seed(has_location=True), Ancestry(forks=(Fork(("old",)),)), True),
+        (Seed(has_location=True), Ancestry(forks=(Fork(("old",)),), request="optional"), False),
+        (Seed(has_location=True), Ancestry(forks=(Fork(("old",)),), promoted=True), False),
+        (Seed(is_own=True, revision=7), Ancestry(forks=(Fork(("old",), "", 7),)), True),
+        (Seed(is_own=True, revision=7), Ancestry(forks=(Fork(("old",), "", 9),)), False),
+    ],
+)
+def test_restore_without_a_recorded_request_counts_only_if_it_fits_the_source(seed, ancestry, expected):
+    assert may_have_restored(Request(digest="source", seed=seed), ancestry) is expected

@@ -232,7 +232,7 @@
       See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
     StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that.
-    RequestNotUsed: A running cluster got a source or an empty start in `restoreFrom`, which a loss would
+    RequestNotUsed: A running cluster got a source, a predecessor or an empty start in `restoreFrom`, which a loss would
       carry out instead of a recovery. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.
 - title: Recovery objectives
   text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.

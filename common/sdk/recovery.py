@@ -57,6 +57,7 @@ lazy from common.features.backups.recovery.search import Location as Location
 lazy from common.features.backups.recovery.search import Origin as Origin
 lazy from common.features.backups.recovery.search import SearchDriver as SearchDriver
 lazy from common.features.backups.recovery.search import listing_template as listing_template
+lazy from common.features.backups.recovery.unused_request import report_unused_request as report_unused_request
 
 # isort: split
 # Supporting types

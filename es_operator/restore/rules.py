@@ -118,14 +118,13 @@ def _asks_for_empty_start(observed: Observation) -> bool:
 
 def awaits_optional_restore(observed: Observation) -> bool:
     """Whether the cluster is still empty, although an optional restore has found a backup or may find one."""
-    return data_origin(observed) == "requested" and not observed.backup_search.found_nothing
+    is_requested = not observed.hub.paused and data_origin(observed) == "requested"
+    return is_requested and not observed.backup_search.found_nothing
 
 
 def data_origin(observed: Observation) -> Origin:
     """Return where the cluster's data comes from."""
     requested = observed.hub.restore_from
-    if observed.hub.paused:
-        return "undecided"
     if origin_is_unspecified(observed):
         return "unspecified"
     searches = search_decides(observed) or observed.backup_search.checks_request

@@ -6,6 +6,7 @@ A recovery reads every destination of the spec before it restores, so one good s
 from collections.abc import Iterator, Sequence
 
 from common.control.verdict import CLASS_APPLIED, RESTORE_FROM_PENDING, UPGRADE_REHEARSED
+from common.features.backups.recovery.search import BACKUPS_EXIST, EARLIER_BACKUPS_IGNORED
 from common.features.backups.schedules.readability import POSSIBLY_UNREADABLE
 from common.features.recoverability.evidence import BACKUP_ACCESS, STREAM_CONDITION, Evidence, StoredCondition
 from common.features.recoverability.proof import failed_drill
@@ -56,4 +57,6 @@ def _consequence(condition: StoredCondition) -> str:
     is_failing = condition.type in _STORAGE_CONDITIONS and condition.status == "False"
     if is_failing and condition.reason in POSSIBLY_UNREADABLE:
         return _UNREADABLE
+    if (condition.type, condition.reason) == (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST):
+        return "The cluster and its new backups lack the data of an earlier one"
     return _CONSEQUENCES.get((condition.type, condition.status), "")

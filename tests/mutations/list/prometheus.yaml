@@ -92,8 +92,8 @@
 - name: A schedule that arrives late is not searched
   edits:
   - file: prom_operator/restore/backfill_rules.py
-    before: 'and restore.has_later_schedule'
-    after: 'and False'
+    before: 'return observed.initial_restore.has_later_schedule'
+    after: 'return False'
   caught_by: tests/conformance/prom/test_late_schedule.py::test_schedule_with_the_history_arrives_hours_after_another
 
 - name: A plain restore takes only the snapshot from after the loss

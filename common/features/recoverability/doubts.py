@@ -13,6 +13,7 @@ from common.control.verdict import (
     UPGRADE_REHEARSED,
     WITHIN_CLASS_LIMITS,
 )
+from common.features.backups.recovery.search import BACKUPS_EXIST, EARLIER_BACKUPS_IGNORED
 from common.features.backups.schedules.readability import POSSIBLY_UNREADABLE
 from common.features.recoverability.evidence import BACKUP_ACCESS, STREAM_CONDITION, Evidence, StoredCondition
 from common.features.recoverability.proof import failed_drill
@@ -31,10 +32,8 @@ _CONSEQUENCES = {
 }
 _CONSEQUENCES_BY_REASON = {
     (WITHIN_CLASS_LIMITS, CLASS_LIMIT_EXCEEDED): "A recovered cluster would be rejected by the limits of its class",
-    (
-        CLASS_APPLIED,
-        DESTINATION_DIFFERS,
-    ): "A recovered cluster would get other destinations from its class",
+    (CLASS_APPLIED, DESTINATION_DIFFERS): "A recovered cluster would get other destinations from its class",
+    (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST): "The cluster and its new backups lack the data of an earlier one",
 }
 _STORAGE_CONDITIONS = ("SnapshotsSucceed", "CopiesSucceed", STREAM_CONDITION)
 

@@ -37,6 +37,7 @@ from common.sdk.backups import (
     copies_status,
     copy_steps,
     cron_job_name,
+    delete_misdirected_jobs,
     delete_obsolete_cron_jobs,
     delete_spent_first_snapshots,
     due_first_snapshot,
@@ -267,6 +268,8 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
             task = located(snapshot_task(observed, source, role=FOLLOW_UP), _schedule(observed, source.replica.shard))
             yield Step(Apply(build_job(name, task)), f"Taking the snapshot of {source.replica.pod} instead")
     yield from delete_spent_first_snapshots(observed.snapshots, observed.key.namespace)
+    schedules = [_schedule(observed, source.replica.shard) for source in observed.sources]
+    yield from delete_misdirected_jobs(observed.snapshots, schedules, observed.key.namespace)
     for source in observed.sources:
         yield from _first_snapshot_steps(observed, source)
     yield from location_job_steps(

@@ -64,3 +64,18 @@ def test_a_suspended_schedule_takes_its_first_snapshot_when_it_is_resumed(yearly
     assert not snapshot_jobs(yearly)
     edit_schedule(yearly, suspend=False)
     assert yearly.wait(300, lambda: newest_time(yearly))
+
+
+def test_a_job_that_cannot_start_does_not_block_the_corrected_destination(yearly):
+    start_seconds = yearly.adapter.start_seconds
+
+    def never_starts(pod):
+        """As with a mistyped Secret."""
+        return pod.option("bucket") == "mistyped" and "-first" in pod.name
+
+    yearly.adapter.start_seconds = lambda pod: 86400 if never_starts(pod) else start_seconds(pod)
+    edit_schedule(yearly, destination={"bucket": "mistyped"})
+    yearly.user.submit()
+    assert yearly.wait(600, lambda: any(map(never_starts, yearly.kubernetes.pods.values())))
+    edit_schedule(yearly, destination={"bucket": "backups"})
+    assert yearly.wait(300, lambda: newest_time(yearly))

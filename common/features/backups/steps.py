@@ -14,6 +14,7 @@ from common.features.backups.driver import Backups
 from common.features.backups.locations.jobs import location_job_steps
 from common.features.backups.outgoing_steps import outgoing_cron_job_names, outgoing_steps
 from common.features.backups.schedules.first_snapshot import (
+    delete_misdirected_jobs,
     delete_spent_first_snapshots,
     due_first_snapshot,
     first_snapshot_step,
@@ -79,7 +80,10 @@ def first_snapshot_steps(backups: Backups[Any, Any] | None, gate: Gate) -> tuple
     """Take the first snapshot of one schedule at a time, and delete the Jobs that have served."""
     if backups is None or not backups.accepts_jobs():
         return ()
-    cleanup = tuple(delete_spent_first_snapshots(backups.snapshots, backups.key.namespace))
+    cleanup = (
+        *delete_spent_first_snapshots(backups.snapshots, backups.key.namespace),
+        *delete_misdirected_jobs(backups.snapshots, backups.schedules, backups.key.namespace),
+    )
     if not backups.schedules or backups.is_interrupted or any(run.running for run in backups.snapshots.runs):
         return cleanup
     ancestry = backups.search(backups.origin()).ancestry

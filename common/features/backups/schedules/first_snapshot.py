@@ -4,7 +4,7 @@ Otherwise a new or restored cluster, or one with an edited destination, would be
 """
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -67,6 +67,20 @@ def first_snapshot_step(name: str, job: JobTemplate, schedule: SnapshotSchedule)
     """Create the Job that `due_first_snapshot` has named."""
     why = f"Taking the first snapshot of schedule {schedule.name} in {schedule.destination.url()}"
     return Step(Apply(build_job(name, located(job, schedule))), why)
+
+
+def delete_misdirected_jobs[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], schedules: Iterable[SnapshotSchedule], namespace: str
+) -> Iterator[Step]:
+    """Delete the Jobs that have not started, and whose schedule has another destination by now.
+
+    One whose Secret was mistyped would block the corrected schedule until its deadline.
+    """
+    locations = {schedule.name: location_id(schedule.destination) for schedule in schedules}
+    for run in snapshots.runs:
+        if run.is_pending and run.location and run.location != locations.get(run.schedule, run.location):
+            delete = Delete("batch/v1", "Job", namespace, run.name, run.uid)
+            yield Step(delete, f"Job {run.name} has not started, and schedule {run.schedule} has another destination")
 
 
 def delete_spent_first_snapshots[T: SnapshotEntry](snapshots: ObservedSnapshots[T], namespace: str) -> Iterator[Step]:

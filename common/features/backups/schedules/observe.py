@@ -249,6 +249,7 @@ def _observe_run[T: SnapshotEntry](job: Job, pods: Sequence[Pod], job_format: Sn
         by_hand=labels.get(ON_DEMAND_LABEL, ""),
         started=epoch(job.status.start_time or job.metadata.creation_timestamp),
         complaint="" if end is not None else job_start_error(job, pods),
+        is_pending=end is None and all(pod.status.phase == "Pending" for pod in pods),
         outcome=outcome,
     )
     if end is None:

@@ -1,0 +1,1 @@
+"""Green means recoverable, and every manifest is safe to leave in Git."""

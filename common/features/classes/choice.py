@@ -152,7 +152,7 @@ def _default_class(observed: ClassObservation) -> str:
     for other in unselecting_defaults(observed):
         _refuse_to_leave_history(observed, other)
     if chosen is None and observed.expects_class:
-        cause = f"the Secrets for a class are new, but no {observed.class_kind.resource.kind} with backups exists yet"
+        cause = f"the Secrets for a class are new, but no default {observed.class_kind.resource.kind} has backups"
         message = f"Waiting up to {CLASS_WAIT_SECONDS} seconds for a default class, because {cause}"
         raise Refused(AWAITING_CLASS, f'{message}. To start without one, set this field to ""')
     return "" if chosen is None else chosen.metadata.name

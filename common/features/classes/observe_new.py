@@ -55,6 +55,6 @@ async def _expects_class(observed: ClassObservation, secrets: PlatformSecrets, n
     cluster = observed.cluster
     if now - epoch(cluster.metadata.creation_timestamp) >= CLASS_WAIT_SECONDS or not relies_on_class(cluster):
         return False
-    if any(one.problem is None and one.spec.backups for one in (observed.classes or {}).values()):
+    if any(one.problem is None and one.spec.default and one.spec.backups for one in (observed.classes or {}).values()):
         return False
     return now - await secrets.last_offered() < INSTALLATION_SECONDS

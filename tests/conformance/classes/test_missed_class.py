@@ -41,6 +41,16 @@ def test_a_manifest_that_arrives_just_before_the_default_class_gets_it(team):
     assert (team.record.name, team.condition("EarlierBackupsIgnored")) == (CLASS, "False NoEarlierBackups")
 
 
+def test_another_class_that_arrives_first_does_not_end_the_wait(team):
+    offer_secrets(team)
+    apply_class(team, name="special")
+    create(team)
+    team.scenario.wait(10)
+    assert (team.condition("Accepted"), team.has_objects) == ("False AwaitingClass", False)
+    apply_class(team, default=True)
+    assert team.record.name == CLASS
+
+
 def test_the_wait_for_a_class_ends(team):
     offer_secrets(team)
     create(team)

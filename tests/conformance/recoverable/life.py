@@ -4,6 +4,8 @@ import logging
 import re
 from contextlib import ExitStack, contextmanager
 
+import yaml
+
 from common.cli.doctor import survey
 from common.cli.report import collect
 from common.keys import class_keys
@@ -147,17 +149,20 @@ class Life:
     def await_data(self):
         self.expect("The data does not come back", lambda: self.has_data() or self._branch_after_move())
         if not self.has_data():
-            self.git.restore_from = {"optional": True, "branch": self._branch_after_move()}
+            self.git.restore_from = self._branch_after_move()
             self._unconfirmed_moves = 0
             self.sync()
             self.expect("The chosen branch does not come back", self.has_data)
         self.written |= set(self.adapter.read())
 
     def _branch_after_move(self):
-        """A known gap: although the report was green, the next recovery asks whether the move was only a test."""
+        """A known gap: although the report was green, the next recovery asks whether the move was only a test.
+
+        Return the `restoreFrom` that the message offers for the newest branch.
+        """
         message = condition_of(self.adapter.user.cluster, "EarlierBackupsIgnored").get("message", "")
-        found = re.search(r"branch (\S+) .*if the later branch was a test in another Kubernetes cluster", message)
-        return found[1] if found and self._unconfirmed_moves else None
+        found = re.search(r"branch (\S+) .*if the later branch was a test .* to (\{.*\})", message)
+        return yaml.safe_load(found[2]) | {"branch": found[1]} if found and self._unconfirmed_moves else None
 
     def _delete_namespace(self, name):
         """It comes back without its labels."""

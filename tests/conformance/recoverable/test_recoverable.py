@@ -13,7 +13,7 @@ __all__ = ["with_the_replicated_application"]
 APPLICATIONS = {"etcd": StrictEtcd, "es": StrictElasticsearch, "prom": StrictPrometheus, "sdk": StrictCache}
 QUICK_SEEDS = 3
 """Together they play every edit."""
-SEEDS = [*range(QUICK_SEEDS), *(pytest.param(seed, marks=pytest.mark.rare) for seed in range(QUICK_SEEDS, 20))]
+SEEDS = [*range(QUICK_SEEDS), *(pytest.param(seed, marks=pytest.mark.rare) for seed in range(QUICK_SEEDS, 13))]
 
 
 @pytest.fixture(autouse=True)

@@ -64,6 +64,7 @@ lazy from common.features.backups.retention import expired_snapshots as expired_
 lazy from common.features.backups.schedules.backup_volumes import volume_problem as volume_problem
 lazy from common.features.backups.schedules.copy_names import COPY_LABEL as COPY_LABEL
 lazy from common.features.backups.schedules.drill_isolation import drill_step as drill_step
+lazy from common.features.backups.schedules.first_snapshot import delete_misdirected_jobs as delete_misdirected_jobs
 lazy from common.features.backups.schedules.first_snapshot import (
     delete_spent_first_snapshots as delete_spent_first_snapshots,
 )

@@ -87,6 +87,8 @@ class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     message: str = ""
     complaint: str = ""
     """Why its pod does not start, according to the kubelet or the scheduler."""
+    is_pending: bool = False
+    """Whether it waits for its pod to start. A missing Secret causes no complaint, only an event."""
     outcome: SnapshotOutcome[T] | None = None
     """The result that the Job reported; None if its pod was deleted first."""
     taken: T | None = None

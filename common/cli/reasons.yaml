@@ -226,8 +226,8 @@
     NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
     NoEarlierBackups: Every destination was read, and none had a backup. The cluster started empty.
     BackupSelected: The cluster starts from the backup or the source that the message names.
-    BackupsDiverged: Several clusters wrote backups at the same time, or the newest may be of a test in another Kubernetes
-      cluster, or older backups do not show whether they began with the source in `restoreFrom`. | Set `restoreFrom` as the message says.
+    BackupsDiverged: It is not clear which backups are the right ones, for example because two clusters wrote at the same
+      time. | Set `restoreFrom` as the message says.
     BackupsLeftOut: The destinations also have backups of data that this cluster did not get. | Restore them into another cluster, or
       set the annotation `triad.dev/ignore-earlier-backups=true`.
     NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.

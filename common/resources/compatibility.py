@@ -22,7 +22,7 @@ _UPPER: Final = ("maximum", "maxLength", "maxItems", "maxProperties")
 def breaking_changes(old_crd: Node, new_crd: Node) -> list[str]:
     """List the ways in which the new CRD accepts less than the old one.
 
-    A changed pattern or CEL rule is always listed, because there is no general way to tell whether it accepts more.
+    A changed pattern or CEL rule is listed unless it adds alternatives: in general, it cannot be compared.
     """
     old = old_crd["spec"]
     new = new_crd["spec"]
@@ -132,12 +132,17 @@ def _limits(old: Node, new: Node, path: str) -> list[str]:
     return changes
 
 
+def _extends(old: str, new: str) -> bool:
+    """Whether an anchored pattern has become the first of several alternatives."""
+    return old.startswith("^(?:") and old.endswith(")$") and new.startswith(f"^(?:{old[1:-1]}|") and new.endswith(")$")
+
+
 def _changed(old: Node, new: Node, path: str) -> list[str]:
     old = with_pattern(old)
     new = with_pattern(new)
     changes = []
     for name in ("pattern", "format"):
-        if name in new and new[name] != old.get(name):
+        if name in new and new[name] != old.get(name) and not _extends(old.get(name, ""), new[name]):
             changes.append(f"{path}: {name} changed from {old.get(name)} to {new[name]}")
     known = [rule["rule"] for rule in old.get("x-kubernetes-validations", ())]
     changes += [

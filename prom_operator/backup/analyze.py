@@ -221,7 +221,8 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
     schedules = [_schedule(observed, source.replica.shard) for source in observed.sources]
     condition = snapshot_condition(observed.snapshots, schedules, observed.now, "spec")
     if reason is not None:
-        conditions = [condition] if condition is not None and observed.snapshots.schedules else []
+        known = filter(None, [condition] if observed.snapshots.schedules else [])
+        conditions = [one for one in known if one.reason != reason.code]  # one cause is reported once
         steps = tuple(delete_predecessors_cron_jobs(observed))
         return msgspec.structs.replace(_blocked(observed, reason, *conditions), steps=steps)
     awaited = next(filter(None, (_awaited(observed, source) for source in observed.sources)), None)
@@ -278,7 +279,11 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
 
 
 def _first_snapshot_steps(observed: SnapshotObservation, source: SnapshotSource) -> tuple[Step, ...]:
-    if observed.not_ready or _awaited(observed, source) is not None or due_follow_up(observed, source):
+    if (
+        source.replica.pod in observed.not_ready
+        or _awaited(observed, source) is not None
+        or due_follow_up(observed, source)
+    ):
         return ()
     if source.volume_created is None or observed.now < source.volume_created + FIRST_SCRAPE_SECONDS:
         return ()

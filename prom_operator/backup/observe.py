@@ -88,7 +88,7 @@ async def _observe_runs(key: Key, resource: CustomResource, world: World) -> Sna
     removal_waits = spec.schedule is None or prometheus.paused
     count = _shard_count(prometheus, shards, removal_waits=removal_waits)
     sources = tuple(observe_sources(server, found, count, world, removal_waits=removal_waits))
-    pending = spec.schedule is None and resource.status.get("phase") not in FINAL_PHASES and not world.offline
+    pending = resource.status.get("phase") not in FINAL_PHASES and not world.offline
     not_ready = [
         s.replica.pod for s in sources if pending and not await is_ready(s, shards.get(s.replica.shard), world)
     ]

@@ -21,8 +21,8 @@ NEW_SETTING = "NEW_SETTING"
 
 @contextmanager
 def running_cluster(adapter):
-    """The cluster has no backup until the test takes one."""
-    with open_scenario(type(adapter.__name__, (adapter,), {"schedule": "0 0 20 * *"})) as scenario:
+    """The schedule never runs, so the cluster has no backup until the test takes one."""
+    with open_scenario(type(adapter.__name__, (adapter,), {"schedule": "0 0 31 2 *"})) as scenario:
         cluster = HeldCluster(scenario)
         scenario.user.submit()
         scenario.settle()

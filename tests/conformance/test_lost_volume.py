@@ -47,7 +47,8 @@ def test_the_remedy_for_a_deleted_node_works(adapter):
     with open_scenario(adapter) as scenario:
         api = scenario.kubernetes.api
         node = strand_a_member(scenario)
-        assert not scenario.wait(2 * NODE_DOWN_SECONDS, lambda: verdict(scenario)), "the node is only cordoned"
+        reportable = NODE_DOWN_SECONDS + 3 * POLL_SECONDS  # after ten minutes, etcd replaces the member by itself
+        assert not scenario.wait(reportable, lambda: verdict(scenario)), "the node is only cordoned"
         api.delete(NODE, node)
         assert scenario.wait(3 * POLL_SECONDS, lambda: verdict(scenario))
         assert (verdict(scenario)["status"], verdict(scenario)["reason"]) == ("False", "VolumeNodeLost")

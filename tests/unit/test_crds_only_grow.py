@@ -38,7 +38,7 @@ DAYS_AND_WEEKS = ("maxAge", "validity", "autoCompactionRetention")
 
 
 def widened(node, name=""):
-    """Add to a released schema the values that were allowed since, and the maximum lengths that its patterns imply."""
+    """Add to a released schema the units d and w, IPv6 in URLs, and the maximum lengths that its patterns imply."""
     if isinstance(node, list):
         return [widened(item) for item in node]
     if name == "rule" and str(node).startswith("self.nodeSets."):  # the field was required
@@ -52,8 +52,6 @@ def widened(node, name=""):
         node.setdefault("maxLength", _parser.parse(pattern).getwidth()[1])
         if name in DAYS_AND_WEEKS:
             node["pattern"] = pattern.replace("|h)", "|h|d|w)")
-        if name == "maxDataLoss":
-            node["pattern"] = f"^(?:{pattern[1:-1]}|unlimited)$"
     return node
 
 

@@ -8,3 +8,8 @@ from tests.conformance.verdicts.clusters import APPLICATIONS
 def team(request):
     with open_team(request.param) as opened:
         yield opened
+
+
+@pytest.fixture(autouse=True)
+def operator_namespace(monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "default")

@@ -13,11 +13,6 @@ from tests.conformance.verdicts.clusters import REACTION_SECONDS
 AZURE = {"azure": {"account": "platform", "containerPrefix": "backups-"}, "namespaceSecrets": {"name": "tokens"}}
 
 
-@pytest.fixture(autouse=True)
-def operator_namespace(monkeypatch):
-    monkeypatch.setenv("POD_NAMESPACE", "default")
-
-
 def offer(team, name, purpose, data):
     metadata = {"name": name, "namespace": "default", "labels": {class_keys.CLASS_SECRET: purpose}}
     team.api.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": encode_data(data)}, "platform")

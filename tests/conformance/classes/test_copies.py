@@ -10,7 +10,7 @@ from common.keys import user_keys
 from common.kube.resource import CRON_JOB
 from common.resources.decode import decode
 from common.testing.kubernetes.documents import at, condition_of
-from tests.conformance.classes.test_backups import AZURE, offer, operator_namespace  # noqa: F401
+from tests.conformance.classes.test_backups import AZURE, offer
 
 COPY = "second"
 

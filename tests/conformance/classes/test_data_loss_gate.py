@@ -7,10 +7,9 @@ import pytest
 from common.keys import user_keys
 from common.kube.resource import CRON_JOB
 from tests.conformance.classes.backed_up import is_open, offer_secrets
-from tests.conformance.classes.test_backups import AZURE, operator_namespace
+from tests.conformance.classes.test_backups import AZURE
 from tests.conformance.verdicts.plan_command import run_plan, triad_plan
 
-__all__ = ["operator_namespace"]
 HOURLY = {"name": "hourly", "schedule": "@hourly", "retention": {"maxAge": "14d"}}
 ENCRYPTED = {"destination": AZURE, "clientEncryption": {"secretName": "root"}}
 ETCD_AND_PROMETHEUS = pytest.mark.parametrize("team", ["etcd", "prometheus"], indirect=True)

@@ -20,9 +20,7 @@ from tests.conformance.classes.backed_up import (
     prefix,
     stored,
 )
-from tests.conformance.classes.test_backups import AZURE, operator_namespace
-
-__all__ = ["operator_namespace"]
+from tests.conformance.classes.test_backups import AZURE
 
 OTHER = "00000000-0000-4000-8000-000000000001"
 RECORD = f"{FOLDER}/.folder-owner.json"

@@ -12,11 +12,6 @@ from tests.conformance.verdicts.clusters import REACTION_SECONDS
 SCHEDULES = {"snapshots": [{"name": "often", "schedule": "*/5 * * * *", "retention": {"count": 2}}]}
 
 
-@pytest.fixture(autouse=True)
-def operator_namespace(monkeypatch):
-    monkeypatch.setenv("POD_NAMESPACE", "default")
-
-
 def states(team):
     if team.name != "prometheus":
         return [state for state, _ in locations(team.scenario)]

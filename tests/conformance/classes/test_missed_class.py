@@ -7,10 +7,7 @@ from common.features.classes.choice import CLASS_WAIT_SECONDS
 from common.kube.resource import NAMESPACE
 from tests.conformance.classes.backed_up import CONTAINER, apply_class, is_open, offer_secrets, prefix, stored
 from tests.conformance.classes.team import CLASS
-from tests.conformance.classes.test_backups import operator_namespace
 from tests.conformance.prom.adapter import SNAPSHOT
-
-__all__ = ["operator_namespace"]
 
 PRODUCTION = {"tier": "production"}
 

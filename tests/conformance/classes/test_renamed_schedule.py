@@ -4,7 +4,7 @@ import pytest
 
 from common.testing.kubernetes.documents import at
 from tests.conformance.classes.backed_up import apply_class, offer_secrets
-from tests.conformance.classes.test_backups import AZURE, operator_namespace  # noqa: F401
+from tests.conformance.classes.test_backups import AZURE
 from tests.conformance.test_locations import Storage
 
 OFTEN = {"name": "often", "schedule": "*/5 * * * *", "retention": {"maxAge": "14d"}}

@@ -5,10 +5,7 @@ import json
 from common.keys import user_keys
 from common.kube.resource import CRON_JOB
 from tests.conformance.classes.backed_up import apply_class, is_open, offer_secrets, prefix
-from tests.conformance.classes.test_backups import operator_namespace
 from tests.support.class_backups import HOURLY
-
-__all__ = ["operator_namespace"]
 
 
 def test_a_longer_retention_keeps_the_destination_the_search_and_the_other_schedules(team):

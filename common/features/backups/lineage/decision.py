@@ -264,7 +264,7 @@ def _without_backups(lineage: Lineage, intent: Intent) -> Decision:
     promotion = next((branch for branch in lineage.branches if branch.ancestry.promoted), None)
     ignored = {intent.ignored_promotion, *(branch.ignored_promotion for branch in lineage.branches)}
     if promotion is None or promotion.ancestry.time in ignored:
-        return Decision(action=Action.START_EMPTY)
+        return Decision(action=Action.WAIT if intent.chosen else Action.START_EMPTY)  # a chosen branch has data
     return Decision(action=Action.WAIT, promotion=promotion)
 
 

@@ -225,6 +225,10 @@ def _conflict(search: BackupSearch) -> Condition:
         message = messages.superseded_backup(decision.promotion, request)
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, message)
     options = [messages.describe_source(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
+    if not options:
+        problem = f"{search.setting} names branch {search.request.branch}, but there are no backups in {_urls(search)}"
+        message = f"The cluster does not start, because {problem}. Correct the destination, or remove the branch."
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCH_FAILED, message)
     message = messages.diverged(options, search.setting, request)
     if search.followed and any(source.destination == search.followed for source in decision.left_out):
         message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."

@@ -59,6 +59,7 @@ GROWS: list[Change] = [
     lambda crd, p: p["size"].pop("minimum"),
     lambda crd, p: p["size"].update(type="number"),
     lambda crd, p: p["storage"]["properties"]["size"].pop("pattern"),
+    lambda crd, p: (size := p["storage"]["properties"]["size"]).update(pattern=f"^(?:{size['pattern'][1:-1]}|auto)$"),
     lambda crd, p: p["sets"]["items"].pop("required"),
     lambda crd, p: p["paused"].update(description="Stop.", default=False),
     lambda crd, p: crd["spec"]["names"]["shortNames"].append("sp"),

@@ -89,6 +89,13 @@ async def test_running_cluster_says_that_a_loss_would_start_it_empty(cluster):
     assert [one.status for one in cluster.plan.conditions if one.type == "RestoreFromPending"] == ["True"]
 
 
+async def test_a_chosen_branch_never_leads_to_an_empty_start(cluster):
+    cluster.ask({"optional": True, "branch": "a"})
+    await cluster.search_ends({})
+    assert not cluster.starts_pods()
+    assert "names branch a, but there are no backups" in cluster.plan.reasons[0].message
+
+
 REMOVED = [("skip-initial-restore", "uid-of-db", '"empty": "Once"'), ("recover-branch", "a", 'branch: "a"')]
 
 

@@ -61,7 +61,7 @@ COMPILED_APPLICATION_TESTS = (
     *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),
     *_files("integration/snapshot", "replay_histories restore restore_shown search small_volume standby"),
     *_files("integration/snapshot", "standby_encrypted stream stream_backlog stream_timelines successor"),
-    *_files("integration/snapshot", "confinement drill history key_restore most_recent prune"),
+    *_files("integration/snapshot", "confinement drill folder_owner history key_restore most_recent prune"),
 )
 COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
 COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)

@@ -31,15 +31,15 @@ class Applications:
         self.namespace = release.create_namespace()
         release.wait_for("v1", "ServiceAccount", self.namespace, "default")
 
-    def apply(self, **edits):
+    def apply(self, *, start=True, **edits):
         """Apply the resources. `edits` has additional fields by the name of a resource."""
         for (api_version, kind, name), spec in SPECS.items():
             manifest = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}}
-            self.apply_manifest(manifest | {"spec": spec | edits.get(name, {})})
+            self.apply_manifest(manifest | {"spec": spec | edits.get(name, {})}, start=start)
 
-    def apply_manifest(self, manifest):
+    def apply_manifest(self, manifest, *, start=True):
         applied = self.cluster.apply(manifest, self.namespace)
-        if "snapshots" in manifest["spec"]:  # no node runs the search for earlier backups
+        if start and "snapshots" in manifest["spec"]:  # no node runs the search for earlier backups
             start_empty(self.cluster, applied)
 
     def restrict(self, kind, **spec):

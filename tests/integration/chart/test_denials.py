@@ -22,10 +22,12 @@ WRITES = {
 def test_each_denied_write_is_reported(release):
     applications = Applications(release)
     with denying_each_write(release.cluster, applications.namespace) as denials:
-        applications.apply()
+        applications.apply(start=False)
         applications.eventually(
             lambda: all("CREATE Job" in denials.of(name) for name in ("etcd-operator", "es-operator"))
         )
+        applications.eventually(lambda: len(release.cluster.list_("batch/v1", "Job", applications.namespace)) == 2)
+        applications.apply()
         applications.await_recovery()
         applications.apply(**EDITS)
         applications.eventually(lambda: all(denials.of(name) >= writes for name, writes in WRITES.items()))

@@ -43,6 +43,9 @@ def apply(applications, **labels):
         annotations = {"triad.dev/common-metadata": json.dumps(common)} if kind == "Prometheus" else {}
         manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "annotations": annotations}}
         applications.apply_manifest(manifest | {"spec": SPECS[version, kind, name] | spec})
+    # This one keeps the Job that searches for its backups.
+    searching = {"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": "new"}}
+    applications.apply_manifest(searching | {"spec": SPECS[V1, "EtcdCluster", "db"] | field}, start=False)
 
 
 def generated(applications):

@@ -28,6 +28,7 @@ CLUSTER = {
 def in_default(file):
     """The manifests of a file as the releases up to 0.3.0 have them."""
     manifests = [found for found in manifests_of(file) if found["kind"] not in NAMESPACE_AND_POLICY]
+    manifests = [found for found in manifests if not found["metadata"]["name"].endswith("-lease-reader")]
     return json.loads(json.dumps(manifests).replace(NAMESPACE, OLD_NAMESPACE))
 
 

@@ -109,7 +109,7 @@ def test_the_manifest_of_a_deleted_cluster_is_completed_from_its_class(triad, de
     with closing(Api(load_client_config(triad.kubeconfig), None)) as api:
         subject = find_subject(api, namespace, "etcd/db", [str(tmp_path / "db.yaml")])
     assert choose_target(subject, None).template == {"className": namespace, "version": "3.6.16", "size": 5}
-    assert choose_target(subject, "copy").template == {"version": "3.6.16", "size": 5}
+    assert choose_target(subject, "copy").template == {"className": namespace, "version": "3.6.16", "size": 5}
 
 
 def test_the_version_is_required_where_no_class_can_set_it(kubectl):

@@ -264,11 +264,12 @@ def test_paused_schedule_keeps_more_at_once_and_less_only_when_resumed(site, kin
 
 def test_rejected_edit_raises_the_retention_with_one_write(site):
     resource = Resource(*site, "EtcdCluster", CLUSTERS["EtcdCluster"] | schedules(count=2))
-    resource.until(resource.limits)
+    resource.until(lambda: "--ancestry" in str(resource.objects("CronJob")))  # the empty start is recorded
+    before = resource.objects("CronJob")[0]["metadata"]["generation"]
     resource.edit(**STATES["rejected"], **schedules(count=9))
     resource.edit(**schedules(count=1))
     assert resource.limits() == ["--keep=9"]
-    assert resource.objects("CronJob")[0]["metadata"]["generation"] == 2
+    assert resource.objects("CronJob")[0]["metadata"]["generation"] == before + 1
 
 
 def test_blocked_prometheus_schedule_gets_the_raised_retention(site):

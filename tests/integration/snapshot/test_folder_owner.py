@@ -93,6 +93,7 @@ async def test_azure(sites, azurite):
     await hand_over(*sites)
 
 
+@pytest.mark.compiled
 async def test_google_cloud(sites, fake_gcs):
     create_google_bucket(fake_gcs.url, "owner-team-a")
     for one in sites:

@@ -68,10 +68,15 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     @request.addfinalizer
     def dump_after_failure():
         if request.session.testsfailed:
-            dump(cluster, (*released_operators(), *operators()), (NAMESPACE, RESTARTED_NAMESPACE), f"upgrade-{COMMIT}")
+            dump(
+                cluster,
+                (*released_operators(RELEASE), *operators()),
+                (NAMESPACE, RESTARTED_NAMESPACE),
+                f"upgrade-{COMMIT}",
+            )
 
     make_images(cluster.kubeconfig, *RELEASE.images)
-    install_release(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")))
+    install_release(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")), RELEASE)
     bucket = create_namespace(cluster, NAMESPACE)
     scenario = Scenario(cluster, NAMESPACE, bucket, RELEASE)
     scenario.create()

@@ -20,6 +20,8 @@ class Release:
     """Whether it has encrypted backups, standbys, hibernation and ElasticsearchConfig."""
     starts_empty_beside_backups: bool = False
     """Whether a new cluster finds its predecessor's backups, reports them, and serves without them."""
+    in_default: bool = True
+    """Whether its manifests install the operators in the namespace `default`."""
 
 
 # The Makefile's FROM lists them too.
@@ -54,6 +56,7 @@ RELEASES = {
         continuous_backup=True,
         retains_credentials=True,
         operations=True,
+        in_default=False,
     ),
 }
 

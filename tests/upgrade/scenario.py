@@ -40,8 +40,8 @@ def wait(what, check, *arguments):
     eventually(partial(check, *arguments), TIMEOUT_SECONDS, what)
 
 
-def released_operators():
-    return [replace(operator, namespace=OLD_NAMESPACE) for operator in operators()]
+def released_operators(release):
+    return [replace(operator, namespace=OLD_NAMESPACE) if release.in_default else operator for operator in operators()]
 
 
 def build_image(cluster, tree, image):
@@ -52,13 +52,13 @@ def build_image(cluster, tree, image):
     subprocess.run([sys.executable, "-m", "deploy.local", "images", "operators"], cwd=tree, env=environment, check=True)
 
 
-def install_release(cluster, kubectl, tree):
+def install_release(cluster, kubectl, tree, release):
     build_image(cluster, tree, OLD_IMAGE)
-    for operator in released_operators():
+    for operator in released_operators(release):
         manifests = list(manifests_of(tree / operator.manifest.relative_to(ROOT)))
         (default,) = (image_of(one["spec"]["template"]) for one in manifests if one["kind"] == "Deployment")
         kubectl("apply", "-f", "-", stdin=yaml.safe_dump_all(replace_image(manifests, default, OLD_IMAGE)))
-    for operator in released_operators():
+    for operator in released_operators(release):
         wait(operator.deployment, operator.state, cluster)
 
 
@@ -67,7 +67,7 @@ def upgrade(cluster, kubectl):
     build_image(cluster, ROOT, NEW_IMAGE)
     environment = os.environ | {"KUBECONFIG": cluster.kubeconfig, "IMAGE": NEW_IMAGE}
     subprocess.run([sys.executable, "-m", "deploy.install"], cwd=ROOT, env=environment, check=True)
-    assert not any(operator.pods(cluster) for operator in released_operators())
+    assert not any(replace(operator, namespace=OLD_NAMESPACE).pods(cluster) for operator in operators())
     assert {image_of(pod) for operator in operators() for pod in operator.pods(cluster)} == {NEW_IMAGE}
 
     def taken_over():
@@ -80,6 +80,7 @@ def upgrade(cluster, kubectl):
             f"{one['kind']}/{one['metadata']['name']}"
             for one in resources
             if one["metadata"].get("annotations", {}).get(HOLDER) == f"{OLD_NAMESPACE}/{one['metadata']['uid']}"
+            or not all("location" in entry for entry in one.get("status", {}).get("backupSchedules", ()))
         ]
         return State(not waiting, ", ".join(waiting))
 

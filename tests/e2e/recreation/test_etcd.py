@@ -28,6 +28,7 @@ class EtcdApplication(Application):
     def __init__(self, cluster, namespace, bucket):
         super().__init__(cluster, namespace, bucket)
         self.etcd = Etcd(cluster, namespace)
+        self.etcd.name = self.name
         self.channel = None
         self.token = ()
 
@@ -44,12 +45,12 @@ class EtcdApplication(Application):
 
     def log_in(self):
         self.settle()
-        ca = read_secret(self.etcd, "db-ca")
+        ca = read_secret(self.etcd, f"{self.name}-ca")
         # No etcd user has this name, so only the password grants access.
         subject = Subject(common_name="nobody", client=True)
         client = issue_certificate(KeyPair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 3600)
         self.credentials = grpc.ssl_channel_credentials(ca["tls.crt"], client.key, client.certificate)
-        self.password = read_secret(self.etcd, "db-root")["password"].decode()
+        self.password = read_secret(self.etcd, f"{self.name}-root")["password"].decode()
         eventually(self.logs_in, 60, "a login as root")
 
     def prepare(self):
@@ -71,7 +72,7 @@ class EtcdApplication(Application):
         return State(True, "logged in")
 
     def connect(self):
-        options = (*OPTIONS, ("grpc.ssl_target_name_override", f"db-client.{self.namespace}.svc"))
+        options = (*OPTIONS, ("grpc.ssl_target_name_override", f"{self.name}-client.{self.namespace}.svc"))
         channel = grpc.secure_channel(f"{self.etcd.address()}:{CLIENT_PORT}", self.credentials, options=options)
         self.close()
         self.channel = channel

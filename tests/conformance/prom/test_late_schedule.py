@@ -242,7 +242,10 @@ def test_server_is_not_backed_up_while_its_history_cannot_be_added(lost, seed):
     (failed,) = (one for one in lost.api.all(APPLICATION.restore) if one["status"]["phase"] == "Failed")
     lost.api.delete(APPLICATION.restore, name_of(failed))
     lost.expect_history()
-    assert reported(lost.scenario).result == "BackedUp"
+    entry = reported(lost.scenario)
+    (problem,) = entry.problems
+    assert (entry.result, entry.doubt) == ("Warning", "")
+    assert "Set restoreFrom" in problem  # the report cannot know that the restore stays in Git
 
 
 def test_new_restore_gets_only_its_source_and_reports_the_history(lost, seed):

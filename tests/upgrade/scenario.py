@@ -120,6 +120,7 @@ class Scenario:
         self.old_workloads = {name: self.workload(name) for name in self.applications}
         self.old_endpoints = {name: self.endpoints(name) for name in self.tours}
         self.old_owners = self.owners()
+        self.old_metadata = {name: one.resource()["metadata"] for name, one in self.applications.items()}
 
     def _create_with_snapshots(self, name):
         tour = self.tours[name]

@@ -63,7 +63,8 @@ def test_a_snapshot_of_the_release_restores_with_its_data(upgraded, name):
 @pytest.mark.parametrize("name", ["prometheus", "alertmanager"])
 def test_a_server_of_the_release_gets_no_new_defaults(upgraded, name):
     upgraded.await_reconcile(name)
-    assert upgraded.applications[name].resource()["metadata"]["annotations"]["triad.dev/safe-defaults"] == "none"
+    released = upgraded.old_metadata[name].get("annotations", {}).get("triad.dev/safe-defaults", "none")
+    assert upgraded.applications[name].resource()["metadata"]["annotations"]["triad.dev/safe-defaults"] == released
 
 
 def test_a_prometheus_that_is_applied_without_its_version_keeps_it(upgraded):

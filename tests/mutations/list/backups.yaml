@@ -82,6 +82,20 @@
     after: False]
   caught_by: tests/unit/common/features/backups/test_coverage.py::test_annotation_in_the_warning_releases_the_backup
 
+- name: A new cluster has no backup until its schedule is due
+  edits:
+  - file: common/features/backups/schedules/first_snapshot.py
+    before: 'if stored.newest_time and epoch(stored.newest_time) >= data_since:'
+    after: 'if True:'
+  caught_by: tests/conformance/test_first_snapshot.py::test_a_new_cluster_and_each_new_location_get_one_snapshot_at_once[Etcd]
+
+- name: The snapshots of a former destination count for the new one
+  edits:
+  - file: common/features/backups/schedules/schedule_status.py
+    before: 'if location == status.location or (is_unchanged and not location):'
+    after: 'if True:'
+  caught_by: tests/unit/common/features/backups/schedules/test_schedule_status.py::test_the_snapshots_of_a_former_destination_do_not_count[edit0]
+
 - name: A cluster forgets its backups when a schedule gets another destination
   edits:
   - file: common/features/backups/locations/history.py

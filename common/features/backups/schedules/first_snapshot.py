@@ -4,6 +4,7 @@ Otherwise a new or restored cluster, or one with an edited destination, would be
 """
 
 import hashlib
+import re
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
@@ -25,6 +26,7 @@ MAX_RETRY_SECONDS = 3600.0
 _INFIX = "-first"
 _DIGEST_LENGTH = 5
 """With the infix, this is what the longest name of a CronJob leaves for a Job."""
+_JOB_NAME = re.compile(rf".+{_INFIX}[0-9a-f]{{{_DIGEST_LENGTH}}}")
 
 
 def located(job: JobTemplate, schedule: SnapshotSchedule) -> JobTemplate:
@@ -87,7 +89,7 @@ def delete_spent_first_snapshots[T: SnapshotEntry](snapshots: ObservedSnapshots[
     """Delete the Jobs whose result a later run has replaced, or whose schedule is gone. No CronJob does that."""
     scheduled = {cron_job.schedule for cron_job in snapshots.schedules}
     for run in snapshots.runs:
-        if not run.schedule or not run.name[:-_DIGEST_LENGTH].endswith(_INFIX):
+        if not run.schedule or not _JOB_NAME.fullmatch(run.name):
             continue
         last_end = max(other.ended for other in snapshots.runs if other.schedule == run.schedule)
         is_replaced = not run.running and run.ended < last_end

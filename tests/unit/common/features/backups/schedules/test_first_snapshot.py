@@ -64,3 +64,4 @@ def test_a_job_is_deleted_once_a_later_run_has_finished():
     first = run(ended=5)
     assert deleted(run("db-snapshot-d-2953", ended=0), first) == []
     assert deleted(run("db-snapshot-d-2954", ended=99), run("db-snapshot-d-2953", ended=50), first) == [first.name]
+    assert deleted(run("db-snapshot-d-2954", ended=99), run("my-first-test", ended=5)) == []

@@ -17,3 +17,6 @@ CLASS_GRANT = label(
 ISSUED_FROM = record("issued-from", ["Secret"], ValueType.DIGEST, "What a class's credentials were obtained from.")
 CREDENTIALS_EXPIRE = record("credentials-expire", ["Secret"], ValueType.TIME, "When a class's credentials expire.")
 RENEW_AT = record("renew-at", ["Secret"], ValueType.TIME, "When a class's credentials are replaced.")
+SOURCE_ACCESS = record(
+    "source-access", ["Secret"], ValueType.JSON, "Which backups of another namespace it reads, or why it reads none."
+)

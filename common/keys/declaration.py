@@ -32,6 +32,7 @@ class ValueType(StrEnum):
     TIME = "time"
     DATE = "date or time"
     UID = "UID"
+    NAMESPACES = "namespaces, separated by commas"
     WINDOWS = "list of windows"
     METADATA = "labels and annotations"
     OBJECTIVES = "recovery objectives"

@@ -166,6 +166,12 @@ TRUSTED_CONTAINERS = setting(
     ValueType.TEXT,
     "Names the containers, separated by commas, that keep their ServiceAccount and Secrets in rehearsals and drills.",
 )
+SHARE_BACKUPS_WITH = setting(
+    "share-backups-with",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.NAMESPACES,
+    "Lets the clusters of these namespaces read the backups, to [clone it or take its place](../lifecycle.md).",
+)
 SKIP_INITIAL_RESTORE = removed("skip-initial-restore", [On.CLUSTERS, "Prometheus"], "`restoreFrom.empty`")
 IGNORE_EARLIER_BACKUPS = setting(
     "ignore-earlier-backups",

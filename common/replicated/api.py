@@ -40,7 +40,15 @@ from common.resources.kind import AGE_COLUMN, SIZE_PATH, Column, Kind, Readiness
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.objectives import RecoveryObjectives
-from common.workload.restore_from import BranchChoice, EmptyStart, PredecessorName, RequestId, check_restore_from
+from common.workload.restore_from import (
+    BranchChoice,
+    CloneSource,
+    EmptyStart,
+    PredecessorName,
+    RefreshSchedule,
+    RequestId,
+    check_restore_from,
+)
 from common.workload.volume_spec import VolumeSettings
 
 MAX_SIZE = 9
@@ -76,10 +84,13 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     id: RequestId = None
     branch: BranchChoice = None
     predecessor: PredecessorName = None
+    clone: CloneSource = None
+    schedule: RefreshSchedule = None
+    time_zone: fields.TimeZone = None
 
     def __post_init__(self) -> None:
         check_restore_from(self)
-        if self.destination is None and not (self.optional or self.empty or self.predecessor):
+        if self.destination is None and not (self.optional or self.empty or self.predecessor or self.clone):
             raise ValueError("destination is required, such as {bucket: backups}")
 
 
@@ -157,7 +168,7 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         if self.source.destination is None:
-            name = "optional" if self.source.optional else "empty" if self.source.empty else "predecessor"
+            name = next(one for one in ("optional", "empty", "predecessor", "clone") if getattr(self.source, one))
             raise ValueError(f"source.{name} applies only to a cluster's restoreFrom; set source.destination instead")
 
 

@@ -175,7 +175,9 @@ async def observe(
         members=tuple(members),
         fixed_classes=classes.fixed,
         snapshots=stored,
-        _search=observe_search(key, resource, world, schedule_locations(key, resource.spec.snapshots, pod)),
+        _search=observe_search(
+            key, resource, world, schedule_locations(key, resource.spec.snapshots, pod), pod=lambda: pod
+        ),
         missing_classes=classes.missing,
     )
     resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))

@@ -161,8 +161,10 @@ lazy from common.features.backups.workloads.jobs import on_demand_job_name as on
 lazy from common.features.backups.workloads.jobs import stream_name as stream_name
 lazy from common.features.recoverability.condition import with_objectives as with_objectives
 lazy from common.workload.restore_from import BranchChoice as BranchChoice
+lazy from common.workload.restore_from import CloneSource as CloneSource
 lazy from common.workload.restore_from import EmptyStart as EmptyStart
 lazy from common.workload.restore_from import PredecessorName as PredecessorName
+lazy from common.workload.restore_from import RefreshSchedule as RefreshSchedule
 lazy from common.workload.restore_from import RequestId as RequestId
 lazy from common.workload.restore_from import check_restore_from as check_restore_from
 

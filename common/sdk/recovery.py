@@ -33,9 +33,13 @@ lazy from common.features.backups.lineage.store import hand_over_prefix as hand_
 lazy from common.features.backups.lineage.store import read_inventory as read_inventory
 lazy from common.features.backups.lineage.store import read_owner as read_owner
 lazy from common.features.backups.lineage.store import record_branch as record_branch
+lazy from common.features.backups.recovery.named_cluster import shared_destination as shared_destination
 lazy from common.features.backups.recovery.observe import copy_location as copy_location
 lazy from common.features.backups.recovery.observe import observe_search as observe_search
 lazy from common.features.backups.recovery.observe import schedule_locations as schedule_locations
+lazy from common.features.backups.recovery.refresh import plan_refresh as plan_refresh
+lazy from common.features.backups.recovery.refresh import refresh_failed as refresh_failed
+lazy from common.features.backups.recovery.refresh import refreshing as refreshing
 lazy from common.features.backups.recovery.restore_from import RestoreFields as RestoreFields
 lazy from common.features.backups.recovery.rules import await_choice as await_choice
 lazy from common.features.backups.recovery.rules import await_search as await_search

@@ -4,7 +4,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import ObjectName, doc
+from common.resources.fields import CronSchedule, TimeZone, doc, matching
+from common.workload.schedule import is_never_due, schedule_error
 
 OPTIONAL = "optional"
 """The short form of `{optional: true}` in the annotation that takes the place of the field."""
@@ -17,20 +18,36 @@ EmptyStart = Annotated[
 ]
 RequestId = Annotated[
     Annotated[str, Meta(min_length=1, max_length=63)] | None,
-    doc("Any text. A source, or empty: Once, applies only once; change this to have it apply to the next new cluster."),
+    doc("Any text. A source, a clone or empty: Once applies only once; change this to repeat it for a new cluster."),
 ]
 BranchChoice = Annotated[
     Annotated[str, Meta(min_length=1, max_length=128)] | None,
     doc("With optional or predecessor, the ID of the branch to restore if the backups have diverged."),
 ]
+_ClusterReference = Annotated[
+    str,
+    matching(
+        r"([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/)?[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?",
+        "a name such as orders, or a namespace and a name such as production/orders",
+    ),
+    Meta(max_length=317),
+]
 PredecessorName = Annotated[
-    ObjectName | None,
-    doc("The cluster's former name in this namespace. It starts from that cluster's backups once that one is deleted."),
+    _ClusterReference | None,
+    doc("The cluster's former NAME or NAMESPACE/NAME. It starts from that cluster's backups once that one is deleted."),
+]
+CloneSource = Annotated[
+    _ClusterReference | None, doc("NAME or NAMESPACE/NAME of a cluster whose newest backup this one starts from.")
+]
+RefreshSchedule = Annotated[
+    CronSchedule | None,
+    doc("With clone, when to replace the data with the newest backup of that cluster again, such as @daily."),
 ]
 _CHOICES = ("branch", "ignorePromotion")
+_REFRESH = ("schedule", "timeZone")
 
 
-class RestoreAnnotation(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class RestoreAnnotation(Struct, rename="camel", frozen=True, kw_only=True, forbid_unknown_fields=True):
     """The request of a kind whose spec has no room for `restoreFrom`."""
 
     optional: bool = False
@@ -38,11 +55,20 @@ class RestoreAnnotation(Struct, frozen=True, kw_only=True, forbid_unknown_fields
     id: RequestId = None
     branch: BranchChoice = None
     predecessor: PredecessorName = None
+    clone: CloneSource = None
+    schedule: RefreshSchedule = None
+    time_zone: TimeZone = None
 
     def __post_init__(self) -> None:
-        if not (self.optional or self.empty or self.predecessor):
-            raise ValueError("set optional, empty or predecessor")
+        if not (self.optional or self.empty or self.predecessor or self.clone):
+            raise ValueError("set optional, empty, predecessor or clone")
         check_restore_from(self)
+
+
+def split_reference(reference: str, own_namespace: str) -> tuple[str, str]:
+    """Return the namespace and the name of a predecessor, or of the source of a clone."""
+    namespace, _, name = reference.rpartition("/")
+    return namespace or own_namespace, name
 
 
 def check_restore_from(restore_from: Struct, with_optional: tuple[str, ...] = ()) -> None:
@@ -56,8 +82,23 @@ def check_restore_from(restore_from: Struct, with_optional: tuple[str, ...] = ()
         _require_only(given, allowed, "optional restores the newest backup of the cluster's schedules")
     elif "predecessor" in given:
         _require_only(given, ("predecessor", *_CHOICES), "predecessor restores the newest backup of that cluster")
+    elif "clone" in given:
+        _require_only(given, ("clone", "id", *_REFRESH, *_CHOICES), "clone restores the newest backup of that cluster")
+        _check_refresh(**{name: getattr(restore_from, name) for name in ("schedule", "time_zone")})
+    elif misplaced := [name for name in given if name in _REFRESH]:
+        raise ValueError(f"{misplaced[0]} requires clone; name the cluster to clone, or remove {misplaced[0]}")
     elif misplaced := [name for name in given if name in _CHOICES]:
         raise ValueError(f"{misplaced[0]} requires optional; set optional: true, or remove {misplaced[0]}")
+
+
+def _check_refresh(schedule: str | None, time_zone: str | None) -> None:
+    if schedule is None:
+        if time_zone is not None:
+            raise ValueError("timeZone requires schedule; add one, or remove timeZone")
+    elif problem := schedule_error(schedule, time_zone):
+        raise ValueError(f"schedule is not valid: {problem}")
+    elif is_never_due(schedule):
+        raise ValueError("schedule names only days that do not exist; use one such as @daily")
 
 
 def _require_only(given: list[str], allowed: tuple[str, ...], meaning: str) -> None:

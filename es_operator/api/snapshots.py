@@ -9,16 +9,18 @@ from msgspec import Meta, Struct, field
 from common.sdk import Destination, Label, doc, matching
 from common.sdk.backups import (
     BranchChoice,
+    CloneSource,
     EmptyStart,
     OptionalRestore,
     PredecessorName,
+    RefreshSchedule,
     RequestId,
     ScheduleName,
     ScheduleWithDrill,
     SnapshotTime,
     check_restore_from,
 )
-from common.sdk.resources import CronSchedule, ObjectName, Timestamp
+from common.sdk.resources import CronSchedule, ObjectName, Timestamp, TimeZone
 
 IndexPattern = Annotated[str, Meta(min_length=1, max_length=255)]
 Indices = Annotated[
@@ -116,6 +118,9 @@ class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     id: RequestId = None
     branch: BranchChoice = None
     predecessor: PredecessorName = None
+    clone: CloneSource = None
+    schedule: RefreshSchedule = None
+    time_zone: TimeZone = None
 
     def __post_init__(self) -> None:
         check_restore_from(self, with_optional=("indices", "includeGlobalState", "featureStates"))

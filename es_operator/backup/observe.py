@@ -122,12 +122,12 @@ def observe_backup_search(
     if key.kind != v1.KIND.key:
         return BackupSearch()
     labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
-    pod = CopyPod("es_operator", labels, job_pod_template(hub) if hub.snapshots else {}, hub.jobs)
+    pod = CopyPod("es_operator", labels, job_pod_template(hub) if hub.snapshots or hub.restore_from else {}, hub.jobs)
     locations = (
         replace(at, pod_template=with_node_user(pod.pod_template, at.destination))
         for at in schedule_locations(key, hub.snapshots, pod)
     )
-    return observe_search(key, resource, world, locations)
+    return observe_search(key, resource, world, locations, pod=lambda: pod)
 
 
 def was_restored(cluster: ObjectMeta, world: World) -> bool:

@@ -71,10 +71,15 @@ def _is_scheduled(destination: Destination, schedules: Sequence[IndexSchedule]) 
     return destination_id(destination) in {destination_id(schedule.destination) for schedule in schedules}
 
 
-def locate_sources(recorded: RecoverySources, schedules: Sequence[IndexSchedule]) -> tuple[SourceRepository, ...] | str:
-    """Return the repositories that the search has selected, or a message if the cluster no longer names one."""
+def locate_sources(
+    recorded: RecoverySources, schedules: Sequence[IndexSchedule], shared: Destination | None = None
+) -> tuple[SourceRepository, ...] | str:
+    """Return the repositories that the search has selected, or a message if the cluster no longer names one.
+
+    `shared` is the destination of another namespace that the cluster may read.
+    """
     copies = [schedule.copy.readable(schedule.destination) for schedule in schedules if schedule.copy is not None]
-    destinations = [*(schedule.destination for schedule in schedules), *copies]
+    destinations = [*(schedule.destination for schedule in schedules), *copies, *([] if shared is None else [shared])]
     known = {destination_id(destination): destination for destination in reversed(destinations)}
     for source in recorded.sources:
         if source.destination not in known:

@@ -35,12 +35,14 @@ from common.sdk.backups import (
     JOB_RESOURCES,
     BackupLocations,
     BranchChoice,
+    CloneSource,
     CopyStatuses,
     DrillStatus,
     EmptyStart,
     LastSnapshotTime,
     OptionalRestore,
     PredecessorName,
+    RefreshSchedule,
     RequestId,
     ScheduleName,
     ScheduleStatuses,
@@ -59,6 +61,7 @@ from common.sdk.resources import (
     Image,
     ObjectName,
     Timestamp,
+    TimeZone,
     check_pvc_spec,
     keyed,
 )
@@ -296,6 +299,9 @@ class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
     id: RequestId = None
     branch: BranchChoice = None
     predecessor: PredecessorName = None
+    clone: CloneSource = None
+    schedule: RefreshSchedule = None
+    time_zone: TimeZone = None
     ignore_promotion: Annotated[
         Timestamp | None,
         doc("With optional or predecessor, the time of a standby's promotion despite which it is restored."),

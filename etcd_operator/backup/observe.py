@@ -58,6 +58,6 @@ def observe_backup_search(observed: Observation, resource: CustomResource, world
         locations.append(
             Location("", standby.destination, prefix, pod.labels, pod.pod_template, pod.settings, "followed")
         )
-    search = observe_search(key, resource, world, locations)
+    search = observe_search(key, resource, world, locations, pod=lambda: pod)
     has_own_data = search.inherits_data and not observed.recovery_state.empty_volumes and not observed.is_standby
     return replace(search, promote=standby is not None and standby.promote, inherits_data=has_own_data)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
-from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
+from common.sdk import POD, PVC, SECRET, CopyPod, CustomResource, JobSettings, Key, Object, ObjectMeta, Resource, World
 from common.sdk.backups import CREATED_BY_RESTORE, FINAL_PHASES, initial_restore_name, key_prefix
 from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
 from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, BackupSearch, Location, copy_location, observe_search
@@ -146,7 +147,19 @@ def _observe_backup_search(key: Key, resource: CustomResource, scheduled: ClassS
     """The schedules of a Prometheus are the PrometheusSnapshots that name it."""
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    return observe_search(key, resource, world, backup_locations(key, resource.spec, scheduled, world))
+    locations = list(backup_locations(key, resource.spec, scheduled, world))
+    return observe_search(
+        key, resource, world, locations, pod=partial(_search_pod, key, resource.spec, locations, world)
+    )
+
+
+def _search_pod(key: Key, spec: v1.PrometheusSpec, locations: list[Location], world: World) -> CopyPod:
+    """Return how the Jobs of the server's first schedule run, or else the defaults."""
+    if locations:
+        return CopyPod("prom_operator", locations[0].pod_labels, locations[0].pod_template, locations[0].settings)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, key.name[:63])
+    pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
+    return CopyPod("prom_operator", labels, pod, JobSettings())
 
 
 def backup_locations(key: Key, spec: v1.PrometheusSpec, scheduled: ClassSchedules, world: World) -> Iterator[Location]:

@@ -13,7 +13,7 @@ import yaml
 from common.keys.declaration import Value, ValueType
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
-from common.resources.fields import QUANTITY_PATTERN, Timestamp, in_plain_words
+from common.resources.fields import LABEL_PATTERN, QUANTITY_PATTERN, Timestamp, in_plain_words
 from common.resources.plausibility import size_mistake
 from common.resources.typos import corrected
 from common.resources.validate import find_faults
@@ -33,6 +33,7 @@ _YEAR_9999 = epoch("9999-01-01T00:00:00Z")
 _FORMATS: dict[ValueType, tuple[Callable[[str], object], str]] = {
     ValueType.NUMBER: (re.compile("0|[1-9][0-9]*").fullmatch, "a whole number such as 42"),
     ValueType.UID: (re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}").fullmatch, "the resource's metadata.uid"),
+    ValueType.NAMESPACES: (lambda text: not text.strip() or parse_namespaces(text), "names such as staging,preview"),
     ValueType.TIME: (lambda text: epoch(msgspec.convert(text, Timestamp)) < _YEAR_9999, _TIME_EXAMPLE),
     ValueType.DATE: (lambda text: timestamp(epoch(text)), _TIME_EXAMPLE),
     ValueType.JSON: (lambda text: msgspec.json.decode(text, type=msgspec.Raw), "valid JSON"),
@@ -121,6 +122,12 @@ def parse_restore_from(text: str) -> RestoreAnnotation | str:
         return _ignored(text, expected, f"Did you mean {OPTIONAL}?" if corrected(text, (OPTIONAL,)) else "")
     request = parse_yaml(text, RestoreAnnotation)
     return f"{request} Use {expected}" if isinstance(request, str) else request
+
+
+def parse_namespaces(text: str) -> tuple[str, ...]:
+    """Return the names in a list, or none if one of them is not valid."""
+    names = set(text.replace(",", " ").split())
+    return tuple(sorted(names)) if all(re.fullmatch(LABEL_PATTERN, name) for name in names) else ()
 
 
 def parse_yaml[T](text: str, type_: type[T]) -> T | str:

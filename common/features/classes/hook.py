@@ -18,6 +18,7 @@ from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
+from common.control.upkeep import CombinedUpkeep, Upkeep
 from common.features.classes.admission import recovers_elsewhere
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
@@ -26,6 +27,7 @@ from common.features.classes.limits import is_new
 from common.features.classes.observe import crd_defaults, has_objects, observe_class, observe_missed_class
 from common.features.classes.observe_limits import observe_violations
 from common.features.classes.report import class_condition, origin_annotation, schedule_settings_condition
+from common.features.classes.sharing.keeper import SourceAccessKeeper
 from common.features.classes.waves.changes import with_backup_trial
 from common.json_types import JsonDict
 from common.keys import core_keys
@@ -50,7 +52,13 @@ def with_classes(operator: Operator, containers: Collection[str]) -> Operator:
     if kind is None:
         return operator
     classes = Classes(kind, operator.shape_status, containers)
-    return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name, kind))
+    return dataclasses.replace(operator, classes=classes, upkeep=partial(_upkeep, operator.name, kind))
+
+
+def _upkeep(operator: str, kind: Kind, world: World, client: Client) -> Upkeep:
+    return CombinedUpkeep(
+        *(keeper(operator, kind, world, client) for keeper in (BackupAccessKeeper, SourceAccessKeeper))
+    )
 
 
 class Classes(ClassHook[World]):

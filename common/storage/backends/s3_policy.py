@@ -20,7 +20,7 @@ _BUCKET_ACTIONS = ("s3:GetBucketLocation", "s3:GetBucketObjectLockConfiguration"
 """s3:ListBucketMultipartUploads is missing, because AWS cannot limit it to a prefix."""
 
 
-def session_policy(bucket: str, folder: str, role_arn: str) -> str:
+def session_policy(bucket: str, folder: str, role_arn: str, *, read_only: bool = False) -> str:
     """Return the policy as JSON. The names must have no wildcards, and `folder` no slash at its end.
 
     The role shows which server evaluates the policy. MinIO needs none, and that of Ceph has no AWS account.
@@ -28,7 +28,7 @@ def session_policy(bucket: str, folder: str, role_arn: str) -> str:
     _, partition, _, _, account, *_ = (role_arn or "arn:aws:iam::").split(":")
     arn = f"arn:{partition}:s3:::{bucket}"
     statements = [
-        _allow(_OBJECT_ACTIONS, f"{arn}/{folder}/*"),
+        _allow(("s3:GetObject",) if read_only else _OBJECT_ACTIONS, f"{arn}/{folder}/*"),
         _allow(("s3:ListBucket",), arn) | _where("s3:prefix", f"{folder}/*"),
         _allow(_BUCKET_ACTIONS, arn),
     ]
@@ -37,7 +37,8 @@ def session_policy(bucket: str, folder: str, role_arn: str) -> str:
         statements.append({"Effect": "Deny", "Action": ["admin:*"]})
     elif account.isdecimal():
         through_s3 = _where("kms:ViaService", "s3.*")
-        statements.append(_allow(("kms:GenerateDataKey", "kms:Decrypt"), "*") | through_s3)
+        actions = ("kms:Decrypt",) if read_only else ("kms:GenerateDataKey", "kms:Decrypt")
+        statements.append(_allow(actions, "*") | through_s3)
     return json.dumps({"Version": "2012-10-17", "Statement": statements}, separators=(",", ":"))
 
 

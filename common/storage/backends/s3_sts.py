@@ -21,6 +21,7 @@ lazy import aiohttp
 from common.storage import failure
 from common.storage.backends.s3_policy import session_policy
 from common.storage.failure import Failure
+from common.storage.transfer.multipart import content_md5
 from common.storage.transfer.s3_errors import connection_remedy, summarize
 from common.storage.transfer.storage import BucketConfig
 
@@ -83,6 +84,7 @@ class Role(Struct, frozen=True, kw_only=True):
     arn: str = ""
     endpoint: str = ""
     """Defaults to the S3 server, or to AWS."""
+    read_only: bool = False
 
 
 class Response(NamedTuple):
@@ -109,7 +111,7 @@ async def assume_role(keys: AccessKeys, role: Role, folder: Folder) -> tuple[Acc
         "Version": "2011-06-15",
         "DurationSeconds": role.seconds,
         "RoleSessionName": role.session_name,
-        "Policy": session_policy(folder.bucket, folder.path, role.arn),
+        "Policy": session_policy(folder.bucket, folder.path, role.arn, read_only=role.read_only),
     }
     if role.arn:
         form["RoleArn"] = role.arn
@@ -143,6 +145,22 @@ async def check_confinement(keys: AccessKeys, folder: Folder) -> None:
             raise Failure(NOT_CONFINED, f"The credentials for {about} also reach the folders beside it")
         if response.status != 403:
             raise Failure(failure.STORAGE_ERROR, f"Cannot tell whether the credentials reach only {about} ({response})")
+
+
+async def check_read_only(keys: AccessKeys, folder: Folder) -> None:
+    """Raise Failure unless the server refuses to write and to delete in the folder.
+
+    Neither request can change a backup: the object does not exist, and the upload has a wrong checksum.
+    """
+    url = f"{folder.bucket_url}/{quote(folder.path)}/{_ABSENT_NAME}"
+    upload = await send("s3", url, keys, folder, "PUT", {"Content-MD5": content_md5(b"")}, b"check")
+    for response in (upload, await send("s3", url, keys, folder, "DELETE")):
+        if response.status >= 500:
+            raise Failure(failure.STORAGE_ERROR, f"Cannot tell whether the credentials are read-only ({response})")
+        if response.status != 403:
+            raise Failure(
+                NOT_CONFINED, f"The credentials can also write or delete in s3://{folder.bucket}/{folder.path}"
+            )
 
 
 async def _list_and_read(keys: AccessKeys, folder: Folder, path: str) -> tuple[Response, Response]:

@@ -96,14 +96,16 @@ class Decision(Struct, frozen=True, kw_only=True):
     unreadable: tuple[str, ...] = ()
     doubts_seed: bool = False
     """Whether it waits because the history in the sources may or may not have started from the request's source."""
-    awaits_predecessor: bool = False
-    """Whether it waits because the cluster of its former name still exists, or has no backups."""
+    awaits_named: bool = False
+    """Whether it waits because the cluster that its request names has no backups, or is a predecessor and exists."""
 
 
-class Predecessor(Struct, frozen=True, kw_only=True):
-    """What is known of the cluster under its former name."""
+class NamedCluster(Struct, frozen=True, kw_only=True):
+    """What is known of a predecessor, or of the source of a clone."""
 
     destinations: Mapping[str, Inventory | None] = {}
+    uid: str = ""
+    """That of its resource, if there is one."""
     exists: bool = False
     """Whether it can still take writes or store backups."""
     is_unreadable: bool = False
@@ -115,7 +117,7 @@ def decide(
     destinations: Mapping[str, Inventory | None],
     now: str = "",
     at_seed: Inventory | None = None,
-    predecessor: Predecessor | None = None,
+    named: NamedCluster | None = None,
 ) -> Decision:
     """Return what a cluster without data does. A destination that was not read is None, and never counts as empty.
 
@@ -131,7 +133,9 @@ def decide(
     use = judge_request(request, lineage, at_seed) if request.is_one_time else None
     if request.predecessor:
         own = _recover(intent, lineage, read, now) if use is Use.SPENT else None
-        return _succeed(intent, read, own, predecessor or Predecessor(), now)
+        return _succeed(intent, read, own, named or NamedCluster(), now)
+    if request.clone and use is Use.NEW:
+        return decide_clone(request, named or NamedCluster(), now)
     if use is Use.NEW:
         return _as_requested(request, now)
     recovery = _recover(intent, lineage, read, now)
@@ -139,7 +143,7 @@ def decide(
 
 
 def _succeed(
-    intent: Intent, read: Mapping[str, Inventory], own: Decision | None, predecessor: Predecessor, now: str
+    intent: Intent, read: Mapping[str, Inventory], own: Decision | None, predecessor: NamedCluster, now: str
 ) -> Decision:
     """Treat the backups under both names as one history. `own` is set if the cluster has been renamed before.
 
@@ -153,9 +157,24 @@ def _succeed(
     lineage = Lineage(*both.values())
     if own is not None and not _has_heir(lineage, own.sources[0]):
         return own
-    if predecessor.exists or not lineage.backups:
-        return Decision(action=Action.WAIT, awaits_predecessor=True)
+    if predecessor.exists or not (predecessor.destinations and lineage.backups):
+        return Decision(action=Action.WAIT, awaits_named=True)
     return _recover(intent, lineage, both, now)
+
+
+def decide_clone(request: Request, source: NamedCluster, now: str) -> Decision:
+    """Select the newest data of another cluster. One that exists gives only its own, and not an earlier namesake's."""
+    if unread := tuple(name for name, inventory in source.destinations.items() if inventory is None):
+        return Decision(action=Action.WAIT, unreadable=unread)
+    read = {name: inventory for name, inventory in source.destinations.items() if inventory is not None}
+    lineage = Lineage(*read.values())
+    if not lineage.backups or (source.uid and lineage.usable(lineage.cluster(source.uid)) is None):
+        return Decision(action=Action.WAIT, awaits_named=True)
+    intent = Intent(chosen=source.uid, is_running=True) if source.uid else Intent.of_recovery(request)
+    decision = _recover(intent, lineage, read, now)
+    if decision.action is not Action.RESTORE or decision.ancestry is None:
+        return decision
+    return replace(decision, ancestry=replace(decision.ancestry, request=request.digest), left_out=())
 
 
 def _has_heir(lineage: Lineage, source: Source) -> bool:

@@ -39,7 +39,12 @@ class Request(Struct, frozen=True, kw_only=True):
     empty: Literal["Once", "Always"] | None = None
     seed: Seed | None = None
     predecessor: str = ""
-    """The cluster's former name."""
+    """The cluster's former name, perhaps after a namespace."""
+    clone: str = ""
+    """Likewise, the cluster whose data it starts from, and which goes on."""
+    schedule: str = ""
+    """When a clone gets that data again."""
+    time_zone: str | None = None
     id: str = ""
     is_new: bool = False
     """Whether it is known to have been made for this very resource, so that no history can overrule it."""
@@ -47,9 +52,14 @@ class Request(Struct, frozen=True, kw_only=True):
     ignored_promotion: str = ""
 
     @property
+    def named_cluster(self) -> str:
+        """The other cluster whose backups it asks for, or an empty string."""
+        return self.predecessor or self.clone
+
+    @property
     def is_one_time(self) -> bool:
         """Whether it asks for other data than the newest of the cluster's own history."""
-        return self.empty is not None or self.seed is not None or bool(self.predecessor)
+        return self.empty is not None or self.seed is not None or bool(self.named_cluster)
 
     @property
     def needs_search(self) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -15,12 +15,14 @@ from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
+from common.features.backups.recovery.named_cluster import observe_named_cluster
 from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
 from common.features.backups.recovery.search import (
     APPLICATION,
     EARLIER_BACKUPS_IGNORED,
     BackupSearch,
     Location,
+    NamedSource,
     NewestBackup,
     SearchJob,
 )
@@ -29,7 +31,7 @@ from common.features.backups.schedules.observe import job_image, job_start_error
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
 from common.keys import user_keys
-from common.kube.objects import Job, Pod
+from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import epoch
@@ -44,43 +46,74 @@ GRACE_SECONDS = 30.0
 
 
 def observe_search(
-    key: Key, resource: CustomResource, world: World, locations: Iterable[Location], fields: RestoreFields | None = None
+    key: Key,
+    resource: CustomResource,
+    world: World,
+    locations: Iterable[Location],
+    fields: RestoreFields | None = None,
+    pod: Callable[[], CopyPod] | None = None,
 ) -> BackupSearch:
     """Observe the search of these locations. Without a cluster, no search starts on its own.
 
-    `fields` takes the place of `restoreFrom` for a resource that has yet to create its cluster.
+    `fields` takes the place of `restoreFrom` for a resource that has yet to create its cluster. `pod` says how the
+    Jobs run that read the backups of another namespace.
     """
     meta = resource.metadata
-    by_job: dict[str, Location] = {}
-    for location in locations:
-        by_job.setdefault(location.job_name(meta), location)
+    own = list(_by_job(locations, meta).values())
     fields = fields or restore_fields(resource)
-    request = _request(fields, resource, world, list(by_job.values()))
-    exists = _predecessor_exists(key, request.predecessor, world)
-    for location in _former_locations(list(by_job.values()), request, exists=exists, name=key.name):
-        by_job.setdefault(location.job_name(meta), location)
-    seed = _seed_location(fields, request, by_job.values())
-    readers = by_job if seed is None else {**by_job, seed.job_name(meta): seed}
-    own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
+    request = _request(fields, resource, world, own)
+    named = NamedSource()
+    theirs: list[Location] = []
+    if request.named_cluster and pod is not None:
+        named, theirs = observe_named_cluster(key, resource, request.named_cluster, world, own, pod)
+    if request.predecessor and named.exists:
+        theirs = [replace(location, occasion="before deletion") for location in theirs]
+    for_start = _by_job(theirs if is_starting(resource) else (), meta)
+    for_refresh = _by_job((replace(one, occasion="refresh") for one in theirs if request.schedule), meta)
+    by_job = _by_job((*own, *for_start.values()), meta)
+    seed = _seed_location(fields, request, own)
+    readers = by_job | for_refresh | _by_job(() if seed is None else (seed,), meta)
+    jobs = {
+        job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world)
+        for job in world.owned(key, JOB)
+        if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION
+    }
     young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
-    return BackupSearch(
+    search = BackupSearch(
         key=key,
         meta=meta,
         owner=owner_reference(resource.kind.resource, meta),
         image=job_image(),
         now=world.now,
         locations=by_job,
-        jobs={job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world) for job in own},
+        jobs={name: job for name, job in jobs.items() if name not in for_refresh},
         request=request,
         setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
         seed=seed,
-        predecessor_exists=exists,
+        named=named,
         reported=_reported(resource),
         recent=young and not world.offline,
         has_class=resource.class_record is not None and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
+    if not request.schedule:
+        return search
+    refresh_jobs = {name: job for name, job in jobs.items() if name in for_refresh}
+    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, reported=None, is_refresh=True)
+    return replace(search, refresh=refresh)
+
+
+def is_starting(cluster: CustomResource) -> bool:
+    """Whether a cluster may still need the backups of the one that its request names, to get its first data."""
+    return not BackupSearch(reported=_reported(cluster)).concluded
+
+
+def _by_job(locations: Iterable[Location], meta: ObjectMeta) -> dict[str, Location]:
+    by_job: dict[str, Location] = {}
+    for location in locations:
+        by_job.setdefault(location.job_name(meta), location)
+    return by_job
 
 
 def _request(
@@ -107,26 +140,6 @@ def _creator(resource: CustomResource, world: World) -> CustomResource | None:
         return None
     neighbors = (one for store in world.custom.values() for one in store.of(meta.namespace))
     return next((one for one in neighbors if one.metadata.uid == uid), None)
-
-
-def _predecessor_exists(key: Key, name: str, world: World) -> bool:
-    """The pods of a deleted cluster can still store its last writes."""
-    if name in ("", key.name):
-        return False
-    former = key._replace(name=name)
-    is_active = any(pod.status.phase == "Running" for pod in world.owned(former, POD))
-    return is_active or world.custom[key.kind].get(key.namespace, name) is not None
-
-
-def _former_locations(locations: list[Location], request: Request, *, exists: bool, name: str) -> Iterator[Location]:
-    """Yield where the same schedules had their backups under the former name. A class's prefix ends with it too."""
-    if request.predecessor in ("", name):
-        return
-    for location in locations:
-        folder, separator, last = location.prefix.rpartition("/")
-        if last == name:
-            prefix = f"{folder}{separator}{request.predecessor}"
-            yield replace(location, prefix=prefix, former_name="in use" if exists else "deleted")
 
 
 def _seed_location(fields: RestoreFields | None, request: Request, locations: Iterable[Location]) -> Location | None:

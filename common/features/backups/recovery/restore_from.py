@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.annotations.values import parse_restore_from
 from common.features.backups.api import Destination
@@ -49,28 +50,38 @@ def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[P
     if fields is None:
         return Request()
     values = {name: value for name, value in fields.values.items() if value}
-    predecessor = values.get("predecessor", "")
-    if predecessor or values.get("optional"):
-        return Request(
-            digest=json_digest({"predecessor": predecessor}) if predecessor else "optional",
-            optional=not predecessor,
-            predecessor=predecessor,
-            branch=values.get("branch", ""),
-            ignored_promotion=values.get("ignorePromotion", ""),
+    choices = Request(branch=values.pop("branch", ""), ignored_promotion=values.pop("ignorePromotion", ""))
+    if values.get("optional"):
+        return replace(choices, digest="optional", optional=True)
+    # A name means the same with its own namespace as without it.
+    if predecessor := values.get("predecessor", "").removeprefix(f"{meta.namespace}/"):
+        return replace(choices, digest=json_digest({"predecessor": predecessor}), predecessor=predecessor)
+    id_ = values.pop("id", "")
+    if clone := values.get("clone", "").removeprefix(f"{meta.namespace}/"):
+        return replace(
+            choices,
+            digest=_with_id(json_digest({"clone": clone}), id_),
+            clone=clone,
+            id=id_,
+            schedule=values.get("schedule", ""),
+            time_zone=values.get("timeZone"),
         )
     if "destination" in values and fields.place is not None:
         # New credentials or a new endpoint do not make a new request.
         values["destination"] = _url(fields.place)
     empty = values.get("empty")
-    id_ = values.pop("id", "")
-    source = "empty" if empty else json_digest(values)
-    return Request(
-        digest=f"{source}/{json_digest(id_)}" if id_ else source,
+    return replace(
+        choices,
+        digest=_with_id("empty" if empty else json_digest(values), id_),
         empty=empty,
         seed=None if empty else _seed(values, fields.place, own, meta),
         id=id_,
         is_new=empty == "Always" or id_ == meta.uid != "",
     )
+
+
+def _with_id(source: str, id_: str) -> str:
+    return f"{source}/{json_digest(id_)}" if id_ else source
 
 
 def uses_annotation(resource: CustomResource) -> bool:

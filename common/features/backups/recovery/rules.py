@@ -49,7 +49,7 @@ _HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The 
 
 def await_search(search: BackupSearch) -> Plan:
     """Return the plan of a cluster with a `restoreFrom`, while the decision is to wait."""
-    return _wait(_progress(search))
+    return _wait(waiting_condition(search))
 
 
 def await_choice(search: BackupSearch) -> Plan:
@@ -70,10 +70,12 @@ def report_search(search: BackupSearch, application: SearchDriver, origin: Origi
     searching = condition is not None and condition.status == "Unknown"
     if awaited and search.decision.unreadable and _reports_left_out(search):
         condition = search.reported  # the Jobs were deleted, and the restore may end before their replacements
-    steps, delay = _search_steps(search, application, awaited=awaited) if searching else ((), None)
+    steps, delay = search_steps(search, application, awaited=awaited) if searching else ((), None)
     # The Jobs hold the result until the status does.
     in_use = search.searched if searching or awaited or condition != search.reported else {}
-    steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
+    steps += tuple(
+        delete_search_job(search, name, "The search has finished") for name in search.jobs if name not in in_use
+    )
     return combine(Plan(steps, requeue_after=delay), _report(condition))
 
 
@@ -96,7 +98,7 @@ def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, 
     if origin == "unspecified":
         return _choice(search)
     if awaited:
-        return _progress(search) if search.decision.action is Action.WAIT else _selection(search)
+        return waiting_condition(search) if search.decision.action is Action.WAIT else _selection(search)
     reported = search.reported
     has_data = origin == "data" or search.inherits_data
     if not has_data and _started_empty(search):
@@ -218,9 +220,11 @@ def _conflict(search: BackupSearch) -> Condition:
     decision = search.decision
     if decision.doubts_seed:
         return _doubted_seed(search)
-    if decision.awaits_predecessor:
-        return _awaited_predecessor(search)
-    request = f"predecessor: {search.request.predecessor}" if search.request.predecessor else "optional: true"
+    if decision.awaits_named:
+        return _awaited_cluster(search)
+    request = "optional: true"
+    if name := search.request.named_cluster:
+        request = f"{'clone' if search.request.clone else 'predecessor'}: {name}"
     if decision.promotion is not None:
         message = messages.superseded_backup(decision.promotion, request)
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, message)
@@ -235,16 +239,33 @@ def _conflict(search: BackupSearch) -> Condition:
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)
 
 
-def _awaited_predecessor(search: BackupSearch) -> Condition:
-    name = search.request.predecessor
-    if search.predecessor_exists:
+def _awaited_cluster(search: BackupSearch) -> Condition:
+    """Return why there is no backup of the predecessor, or of the source of a clone, to start from."""
+    name = search.request.named_cluster
+    if search.named.is_pending:
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, f"Requesting access to the backups of {name}")
+    if search.named.problem:
+        message = f"Cannot read the backups of {name}: {search.named.problem.removesuffix('.')}."
+    elif _awaits_deletion(search):
         message = f"Waiting for the deletion of {name}, whose newest backup this cluster then starts from"
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, message)
-    message = (
-        f"There are no backups of {name} in {_urls(search)}. Correct the predecessor in {search.setting}, or keep the "
-        f"destinations that it had. To start empty, {search.how_to_start_empty}."
-    )
+    else:
+        urls = ", ".join(dict.fromkeys(at.url for at in search.locations.values() if at.is_named))
+        remedy = f"Correct the name in {search.setting}, or keep the destinations that it had"
+        if search.named.exists:
+            remedy = "Take a snapshot of it, and check that its schedules write there"
+        message = f"{_no_backups(search)} in {urls}. {remedy}."
+    if not search.is_refresh:
+        message += f" To start empty, {search.how_to_start_empty}."
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCH_FAILED, message)
+
+
+def _awaits_deletion(search: BackupSearch) -> bool:
+    return bool(search.request.predecessor) and search.named.exists
+
+
+def _no_backups(search: BackupSearch) -> str:
+    return f"There are no backups of {search.request.named_cluster}"
 
 
 def _doubted_seed(search: BackupSearch) -> Condition:
@@ -280,11 +301,12 @@ def _url(search: BackupSearch, source: Source) -> str:
     return search.locations[source.destination].url
 
 
-def _progress(search: BackupSearch) -> Condition:
+def waiting_condition(search: BackupSearch) -> Condition:
     """Return why the decision is to wait."""
     if search.removed_annotation:
         return _removed_annotation(search)
-    return _conflict(search) if search.locations and not search.decision.unreadable else _search_progress(search)
+    is_read = (search.locations or search.decision.awaits_named) and not search.decision.unreadable
+    return _conflict(search) if is_read else _search_progress(search)
 
 
 def _reports_choice(search: BackupSearch) -> bool:
@@ -311,8 +333,9 @@ def _search_progress(search: BackupSearch) -> Condition:
         retrying = job is None or job.result is None
         if retrying and search.reported is not None and search.reported.message.startswith(unreadable):
             return search.reported
-    if search.reported is not None and _reports_choice(search):
-        return search.reported  # the search is only being repeated
+    reported = search.reported
+    if reported is not None and (_reports_choice(search) or reported.message.startswith(f"{_no_backups(search)} ")):
+        return reported  # the search is only being repeated
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
 
 
@@ -334,31 +357,33 @@ def _warning(key: Key, found: Found, application: SearchDriver) -> str:
     )
 
 
-def _search_steps(search: BackupSearch, application: SearchDriver, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
+def search_steps(search: BackupSearch, application: SearchDriver, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
     """Return the steps and the requeue delay. No watch reports that a bucket has become readable."""
     steps = []
     delay = AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
+    lacks_backups = awaited and search.decision.awaits_named and not _awaits_deletion(search)
     for name, location in (search.searched if awaited else search.locations).items():
         job = search.jobs.get(name)
         if job is None:
             manifest = _search_job(name, location, search, application, awaited=awaited)
             steps.append(Step(Apply(manifest), f"Searching {location.url} for earlier backups", quiet=True))
-        elif job.ended and job.problem and search.now - job.ended >= delay:
-            steps.append(_delete(search, name, "Retrying the search for earlier backups"))
+        elif job.ended and (job.problem or (location.is_named and lacks_backups)) and search.now - job.ended >= delay:
+            steps.append(delete_search_job(search, name, "Retrying the search for earlier backups"))
         elif job.result is not None and search.now - job.ended >= STALE_SECONDS:
-            steps.append(_delete(search, name, "Repeating the search, because the backups may have changed"))
+            steps.append(delete_search_job(search, name, "Repeating the search, because the backups may have changed"))
     result_pending = any(job.ended and not job.problem and job.result is None for job in search.jobs.values())
     return tuple(steps), REQUEUE_WAIT_SECONDS if result_pending else delay
 
 
-def _delete(search: BackupSearch, name: str, why: str) -> Step:
+def delete_search_job(search: BackupSearch, name: str, why: str) -> Step:
+    """Return the step that discards a result."""
     return Step(Delete("batch/v1", "Job", search.key.namespace, name, search.jobs[name].uid), why, quiet=True)
 
 
 def _search_job(name: str, at: Location, search: BackupSearch, application: SearchDriver, *, awaited: bool) -> Manifest:
     key = search.key
     meta = search.meta
-    takes_over = awaited and application.takes_over_prefix and at.role == "schedule"
+    takes_over = awaited and application.takes_over_prefix and at.role == "schedule" and not at.is_named
     query = {
         "newest": True,
         "owner-uid": meta.uid,

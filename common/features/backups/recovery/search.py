@@ -25,7 +25,15 @@ from common.features.backups.api import Destination
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot, newest_first
 from common.features.backups.formats.result import BaseResult
 from common.features.backups.job_settings import JobSettings
-from common.features.backups.lineage.decision import Action, Decision, Intent, Predecessor, Source, decide
+from common.features.backups.lineage.decision import (
+    Action,
+    Decision,
+    Intent,
+    NamedCluster,
+    Source,
+    decide,
+    decide_clone,
+)
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.features.backups.lineage.request import Request
 from common.features.backups.lineage.summary import unpack
@@ -106,8 +114,10 @@ class Location(Struct, frozen=True):
     settings: JobSettings
     role: Literal["schedule", "copy", "followed", "seed"] = "schedule"
     """The cluster takes over only the prefix of a schedule. A standby has the backup that it follows as a location."""
-    former_name: Literal["", "in use", "deleted"] = ""
-    """Set for a location of the cluster's predecessor. Its deletion outdates the result, and so renames the Job."""
+    is_named: bool = False
+    """Whether it belongs to the cluster's predecessor, or to the source of a clone."""
+    occasion: Literal["", "before deletion", "refresh"] = ""
+    """Gives a search whose result serves only that occasion a Job of its own."""
 
     @property
     def url(self) -> str:
@@ -117,8 +127,8 @@ class Location(Struct, frozen=True):
     def job_name(self, cluster: ObjectMeta) -> str:
         """Return the name of the search Job. Schedules that share a location share the Job."""
         fields = {n: v for n, v in msgspec.to_builtins(self.destination).items() if v or n not in _LATER_FIELDS}
-        provisional = [self.former_name] if self.former_name == "in use" else []
-        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix, *provisional])).hexdigest()
+        occasion = [self.occasion] if self.occasion else []
+        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix, *occasion])).hexdigest()
         return job_name(cluster.name, f"search-{digest[:8]}")
 
 
@@ -142,6 +152,17 @@ class Found(Struct, frozen=True):
     source: Source | None = None
 
 
+class NamedSource(Struct, frozen=True, kw_only=True):
+    """The state of a predecessor, or of the source of a clone."""
+
+    uid: str = ""
+    exists: bool = False
+    is_pending: bool = False
+    """Whether the operator has yet to decide about the access to its backups."""
+    problem: str = ""
+    """Why they cannot be searched."""
+
+
 class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """The observed state of the search. The default is that of a resource that is never searched for."""
 
@@ -159,7 +180,10 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Where the user states the request."""
     seed: Location | None = None
     """The location that the request names, unless it is one of `locations`."""
-    predecessor_exists: bool = False
+    named: NamedSource = NamedSource()
+    refresh: BackupSearch | None = None
+    """For a clone with a schedule, the search of its source alone."""
+    is_refresh: bool = False
     reported: Condition | None = None
     recent: bool = False
     """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
@@ -206,15 +230,22 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
 
     def _decide(self, request: Request) -> Decision:
         if not self.locations and request.needs_search:
-            return Decision(action=Action.WAIT)
+            return Decision(action=Action.WAIT, awaits_named=bool(request.named_cluster))
         intent = replace(Intent.of_recovery(request), request=request, follows=self.followed, promote=self.promote)
         ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
         result = None if self.seed_job is None else self.seed_job.result
-        former = {name: self.inventories[name] for name, at in self.locations.items() if at.former_name}
-        own = {name: inventory for name, inventory in self.inventories.items() if name not in former}
-        has_failed = any(self.jobs[name].problem for name in former if name in self.jobs)
-        predecessor = Predecessor(destinations=former, exists=self.predecessor_exists, is_unreadable=has_failed)
-        return decide(intent, own, timestamp(ended), None if result is None else result.inventory, predecessor)
+        theirs = {name: self.inventories[name] for name, at in self.locations.items() if at.is_named}
+        own = {name: inventory for name, inventory in self.inventories.items() if name not in theirs}
+        has_failed = bool(self.named.problem) or any(self.jobs[name].problem for name in theirs if name in self.jobs)
+        named = NamedCluster(
+            destinations={"": None} if self.named.is_pending else theirs,
+            uid=self.named.uid,
+            exists=self.named.exists,
+            is_unreadable=has_failed,
+        )
+        if self.is_refresh:
+            return decide_clone(request, named, timestamp(ended))
+        return decide(intent, own, timestamp(ended), None if result is None else result.inventory, named)
 
     @property
     def seed_job(self) -> SearchJob | None:
@@ -300,13 +331,18 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         """What `triad plan` says about a cluster that waits for the search to find its data."""
         if name := self.request.predecessor:
             return f"It starts from the newest backup of {name} once that is deleted, or from a newer one of its own."
+        if name := self.request.clone:
+            again = f" Its data is replaced on the schedule {self.request.schedule}." if self.request.schedule else ""
+            return (
+                f"It starts from the newest backup of {name}, or from its own if it has started that way before.{again}"
+            )
         return "It starts from the newest backup of its schedules, or empty if they have none."
 
     @property
     def notes(self) -> tuple[str, ...]:
         """What `triad plan` says about the manifest of a new cluster, unless `recovery_note` applies."""
         request = self.request
-        if not self.previewed or not self.locations or self.inherits_data or request.optional or request.predecessor:
+        if not self.previewed or not self.locations or self.inherits_data or request.optional or request.named_cluster:
             return ()
         if request.empty == "Always":
             return ("It starts empty, even if its schedules have earlier backups.",)

@@ -37,4 +37,6 @@ def _may_be_used(search: BackupSearch, origin: Origin) -> bool:
 def _effect(request: Request) -> str:
     if request.predecessor:
         return f"wait until {request.predecessor} is deleted or start from its data"
+    if request.clone:
+        return f"start from the data of {request.clone}"
     return "start empty" if request.empty else "restore that source"

@@ -7,20 +7,29 @@ from typing import NamedTuple
 from urllib.parse import parse_qs
 
 import msgspec
-from msgspec.structs import astuple
+from msgspec.structs import astuple, replace
 
 from common.features.classes.backups.api import MIN_SESSION_SECONDS, ClassDestination, TokenService
 from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose, unusable
 from common.json_types import JsonDict
 from common.kube.objects import Secret
-from common.storage.backends.s3_sts import NOT_CONFINED, AccessKeys, Folder, Role, assume_role, check_confinement
+from common.storage.backends.s3_sts import (
+    NOT_CONFINED,
+    AccessKeys,
+    Folder,
+    Role,
+    assume_role,
+    check_confinement,
+    check_read_only,
+)
 from common.storage.failure import Failure
 from common.storage.secret_keys import CA, GCS_KEY, OWN_NAMES, azure_key_name, gcs_key_name, has_key_pair, key_names
 from common.storage.transfer.storage import BucketConfig
 from common.workload.manifests import decode_or_none
 
 WITHDRAWN = "withdrawn"
+READ_ONLY = "read-only"
 MAX_SESSION_NAME_LENGTH = 64
 
 
@@ -51,6 +60,36 @@ async def obtain(grant: Grant, place: ClassDestination, source: Secret, secrets:
     if (sts := place.sts) is not None:
         keys, expires = await assume_role(keys, _role(sts, f"triad-{namespace}", sts.seconds), folder)
     await check_confinement(keys, folder)
+    return Credentials(_entries(keys) | _ca(source), expires)
+
+
+async def read_reader_source(place: ClassDestination, namespace: str, secrets: PlatformSecrets) -> Secret:
+    """Return the Secret from which other namespaces get the credentials for this one's backups. Raises Failure."""
+    return await read_source(place, f"{namespace}.{READ_ONLY}", secrets)
+
+
+async def obtain_for_reader(grant: Grant, reader: str, source: Secret, secrets: PlatformSecrets) -> Credentials:
+    """Return credentials that can only read the backups of the grant's cluster. Raises Failure.
+
+    Nothing revokes a session, so it is as short as possible.
+    """
+    place = grant.backups.destination
+    if place.gcs is not None:
+        _require_own_service_account(source, await secrets.of_other_namespaces(f"{grant.namespace}.{READ_ONLY}"))
+    if place.azure is not None:
+        _require_read_only_token(source)
+    if place.bucket is None:
+        return Credentials(_provided(place, source))
+    own = Folder.of(bucket_config(grant, place), grant.destination(place).prefix or "", source.data.get(CA, b""))
+    keys = _access_keys(source)
+    expires = None
+    if place.sts is None:
+        await check_confinement(keys, replace(own, path=place.folder(grant.namespace)))
+    else:
+        role = replace(_role(place.sts, f"triad-{reader}", MIN_SESSION_SECONDS), read_only=True)
+        keys, expires = await assume_role(keys, role, own)
+        await check_confinement(keys, own)
+    await check_read_only(keys, own)
     return Credentials(_entries(keys) | _ca(source), expires)
 
 
@@ -121,6 +160,13 @@ def _container_token(source: Secret) -> dict[str, bytes]:
     if kind != "sas_token" or parse_qs(_text(source.data[name]).removeprefix("?")).get("sr") != ["c"]:
         raise unusable(source, "needs a sas-token for one container, because other keys reach the whole account")
     return {name: source.data[name]}
+
+
+def _require_read_only_token(source: Secret) -> None:
+    """A token without permissions takes them from a policy, which can change."""
+    (token,) = _container_token(source).values()
+    if parse_qs(_text(token).removeprefix("?")).get("sp") not in (["rl"], ["lr"]):
+        raise unusable(source, "needs a sas-token that permits only reading and listing (sp=rl)")
 
 
 def _service_account_key(source: Secret) -> dict[str, bytes]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from functools import partial
 from typing import NamedTuple
 
 from common.control.errors.failures import failure_of
@@ -11,30 +11,21 @@ from common.control.plan import SpecFinding
 from common.features.classes.backups.api import ClassDestination, RootKey
 from common.features.classes.backups.credentials import obtain, read_source, withdrawn
 from common.features.classes.backups.folder import NamespaceFolder, kubernetes_cluster_id, operator_site
-from common.features.classes.backups.grant import Grant
+from common.features.classes.backups.grant import Grant, shared_with
+from common.features.classes.backups.granted_secrets import GrantedSecrets, time_in
 from common.features.classes.backups.keys import namespace_keys
 from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, Decision, refusal
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose
-from common.json_types import JsonDict
 from common.keys import class_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Secret
-from common.kube.ownership import create_only, write_secret
-from common.kube.resource import SECRET
-from common.kube.secrets import read_secret, secret_version
 from common.resources.kind import CustomResource
 from common.storage.failure import Failure
-from common.storage.secret_keys import OWN_NAMES
-from common.text import epoch, format_names, timestamp
-from common.workload.manifests import encode_data, json_digest, owned_object
+from common.text import format_names, timestamp
 
 ROOT_KEY_REMOVED = "RootKeyRemoved"
-RENEWAL_SHARE = 1 / 3
-"""The part of their lifetime after which credentials are renewed. The rest has to cover an outage."""
-MIN_RENEWAL_SECONDS = 60.0
-"""A server may grant less than was requested, or have another time."""
 _FAILURES = (Failure, ApiError, LookupForbidden)
 _NO_ACCESS = "Backups and restores cannot run"
 _KEPT_ACCESS = "This cluster keeps the access that it had, but would not get it again if it were recreated"
@@ -64,7 +55,7 @@ class Delivery:
     def __init__(
         self, operator: str, cluster: CustomResource, grant: Grant, decision: Decision, world: World, client: Client
     ) -> None:
-        self._operator = operator
+        self._secrets = GrantedSecrets(operator, cluster, world, client)
         self._cluster = cluster
         self._grant = grant
         self._decision = decision
@@ -85,6 +76,8 @@ class Delivery:
         for place, verdict in verdicts.items():
             findings = former if place in self._grant.earlier else current
             findings.append(await self._deliver_credentials(place, verdict) or verdict.finding)
+            if verdict.source is not None and verdict.finding is None and place != backups.copy_destination:
+                findings.append(await self._record_consent(place, verdict.source))
         return Findings(list(filter(None, current)), list(filter(None, former)))
 
     async def _judge(self, place: ClassDestination) -> _Verdict:
@@ -101,7 +94,7 @@ class Delivery:
             if had_access and source is not None:
                 action = f"Cannot check who owns {self._grant.folder_url(place)}"
                 return _Verdict(source, _finding(error, action, _KEPT_ACCESS))
-            remaining = self._remaining_access(await self._read(name))
+            remaining = self._remaining_access(await self._secrets.read(name))
             return _Verdict(None, _finding(error, f"Cannot get the credentials for Secret {name}", remaining))
         if owner is not None and owner.kubernetes_cluster == claimant.kubernetes_cluster:
             return _Verdict(source)
@@ -120,12 +113,13 @@ class Delivery:
 
     async def _deliver_credentials(self, place: ClassDestination, verdict: _Verdict) -> SpecFinding | None:
         name = self._grant.credentials_secret(place)
-        existing = await self._read(name)
+        existing = await self._secrets.read(name)
         try:
             if verdict.source is not None:
-                await self._issue(place, verdict.source, existing)
-            elif verdict.is_refused and existing is not None and existing.data != withdrawn(existing.data):
-                await self._write(self._manifest(name, withdrawn(existing.data)), existing)
+                request = partial(obtain, self._grant, place, verdict.source, self._platform)
+                await self._secrets.issue(name, place, verdict.source, request)
+            elif verdict.is_refused:
+                await self._secrets.withdraw(name)
         except Conflict:
             raise
         except _FAILURES as error:
@@ -133,32 +127,21 @@ class Delivery:
             return _finding(error, f"Cannot {action} Secret {name}", self._remaining_access(existing))
         return None
 
-    async def _issue(self, place: ClassDestination, source: Secret, existing: Secret | None) -> None:
-        if existing is not None and self._is_current(existing, place, source):
-            return
-        credentials = await obtain(self._grant, place, source, self._platform)
-        annotations = {class_keys.ISSUED_FROM: self._origin(place, source, credentials.data)}
-        if credentials.expires is not None:
-            annotations[class_keys.CREDENTIALS_EXPIRE] = timestamp(credentials.expires)
-            delay = max((credentials.expires - self._world.now) * RENEWAL_SHARE, MIN_RENEWAL_SECONDS)
-            annotations[class_keys.RENEW_AT] = timestamp(self._world.now + delay)
-        manifest = self._manifest(self._grant.credentials_secret(place), credentials.data)
-        manifest["metadata"]["annotations"] = annotations
-        await self._write(manifest, existing)
-
-    def _is_current(self, existing: Secret, place: ClassDestination, source: Secret) -> bool:
-        if existing.metadata.annotations.get(class_keys.ISSUED_FROM) != self._origin(place, source, existing.data):
-            return False
-        return place.sts is None or self._world.now < _time(existing, class_keys.RENEW_AT)
-
-    def _origin(self, place: ClassDestination, source: Secret, data: Mapping[str, bytes]) -> str:
-        credentials = {name: value for name, value in data.items() if name in source.data or name in OWN_NAMES}
-        return json_digest([self._cluster.metadata.uid, place, secret_version(source.metadata), credentials])
+    async def _record_consent(self, place: ClassDestination, source: Secret) -> SpecFinding | None:
+        """A former destination has only older data, so nobody is led there."""
+        is_current = place == self._grant.backups.destination
+        folder = NamespaceFolder(self._grant, place, source, self._lookup, self._world.open_records)
+        try:
+            await folder.record_readers(shared_with(self._cluster) if is_current else ())
+        except _FAILURES as error:
+            action = f"Cannot record in {self._grant.folder_url(place)} which namespaces may read the backups"
+            return _finding(error, action, "The earlier list would apply after this cluster is deleted")
+        return None
 
     def _remaining_access(self, existing: Secret | None) -> str:
         if existing is None or existing.data == withdrawn(existing.data):
             return _NO_ACCESS
-        if not (expires := _time(existing, class_keys.CREDENTIALS_EXPIRE)):
+        if not (expires := time_in(existing, class_keys.CREDENTIALS_EXPIRE)):
             return "The earlier credentials stay in use"
         if expires > self._world.now:
             return f"Backups and restores work until {timestamp(expires)}"
@@ -166,15 +149,14 @@ class Delivery:
 
     async def _deliver_keys(self, root: RootKey) -> SpecFinding | None:
         name = self._grant.keys_secret
-        existing = await self._read(name)
+        existing = await self._secrets.read(name)
         present = {} if existing is None else existing.data
         try:
             source = await self._platform.read(root.secret_name, Purpose.ENCRYPTION)
             keys = namespace_keys(source, self._grant.namespace, present)
             if not keys.data.items() <= present.items():
-                manifest = self._manifest(name, keys.data)
-                del manifest["metadata"]["ownerReferences"]  # it may have the last copy of a key
-                await self._write(manifest, existing)
+                # It may have the last copy of a key.
+                await self._secrets.write(name, keys.data, existing, outlives_cluster=True)
         except Conflict:
             raise
         except _FAILURES as error:
@@ -188,31 +170,6 @@ class Delivery:
             "namespace. Add that root key under any name, or remove the entry once those backups have expired"
         )
         return SpecFinding(ROOT_KEY_REMOVED, message, error=False)
-
-    async def _read(self, name: str) -> Secret | None:
-        """A Secret that has lost its labels is not in every operator's cache."""
-        namespace = self._grant.namespace
-        return await self._world.secret(namespace, name) or await read_secret(self._client, namespace, name)
-
-    def _manifest(self, name: str, data: Mapping[str, bytes]) -> JsonDict:
-        manifest = owned_object(self._operator, self._cluster, SECRET, name, {"data": encode_data(data)})
-        manifest["metadata"]["labels"][class_keys.CLASS_GRANT] = "true"
-        return manifest
-
-    async def _write(self, manifest: JsonDict, existing: Secret | None) -> None:
-        """Even the first write is an apply, so that a later one can remove an entry such as the session token."""
-        if existing is None:
-            response = await create_only(self._client, manifest, self._operator)
-        else:
-            response = await write_secret(self._client, manifest, self._operator, existing)
-        self._world.remember(SECRET, response)
-
-
-def _time(secret: Secret, annotation: str) -> float:
-    try:
-        return epoch(secret.metadata.annotations.get(annotation))
-    except ValueError:
-        return 0.0
 
 
 def _finding(error: Exception, action: str, effect: str) -> SpecFinding:

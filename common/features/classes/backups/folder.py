@@ -68,6 +68,21 @@ class NamespaceFolder:
         await records.write(key, msgspec.json.encode(owner), only_new=stored is None)
         return _decode_owner(await records.read(key))  # another Kubernetes cluster may have been faster
 
+    async def readers(self) -> tuple[str, ...] | None:
+        """Return the namespaces with which the cluster has last shared its backups, or None if it never has."""
+        records = await self._open(self._path)
+        return decode_or_none(await records.read(self._readers_key) or b"", tuple[str, ...])
+
+    async def record_readers(self, readers: tuple[str, ...]) -> None:
+        """Store the cluster's consent, which a successor in another namespace needs after its deletion."""
+        if readers != (await self.readers() or ()):
+            records = await self._open(self._path)
+            await records.write(self._readers_key, msgspec.json.encode(readers), only_new=False)
+
+    @property
+    def _readers_key(self) -> str:
+        return f"{self._path}/.readers.{self._grant.application}.{self._grant.name}.json"
+
     async def _histories(self) -> list[list[Branch]]:
         """Return the branch records of each cluster that has stored anything in the folder."""
         records = await self._open(self._path)

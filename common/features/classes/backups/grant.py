@@ -11,6 +11,7 @@ from msgspec.structs import asdict, replace
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
 from common.features.backups.locations.records import has_locations, location_secrets
+from common.features.backups.recovery.named_cluster import readers_of
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import json_digest
@@ -104,6 +105,21 @@ def recorded_grant(cluster: CustomResource) -> Grant | None:
     grant = replace(grant, earlier=_still_in_use(backups.earlier_destinations, grant, cluster))
     used = backups.used_before_owners
     return replace(grant, used_before_owners=grant.secret_names if used is None else used)
+
+
+def writes_to_class(cluster: CustomResource) -> bool:
+    """Whether a schedule in effect has the destination of the cluster's class."""
+    grant = recorded_grant(cluster)
+    if grant is None or cluster.class_record is None:
+        return False
+    secret = grant.credentials_secret(grant.backups.destination).encode()
+    return secret in msgspec.json.encode([cluster.class_record.schedules, getattr(cluster.spec, "snapshots", None)])
+
+
+def shared_with(cluster: CustomResource) -> tuple[str, ...]:
+    """Return the namespaces that may read the cluster's backups in the destination of its class."""
+    readers = readers_of(cluster)
+    return readers if readers and writes_to_class(cluster) else ()
 
 
 def without_unused(grant: Grant, cluster: CustomResource, runs: Iterable[CustomResource]) -> Grant:

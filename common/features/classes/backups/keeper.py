@@ -16,12 +16,13 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
-from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
-from common.features.classes.backups.owner import FOLDER_TAKEN, Decision
+from common.features.classes.backups.grant import Grant, recorded_grant, shared_with, without_unused
+from common.features.classes.backups.owner import FOLDER_TAKEN, Decision, class_decision
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.secrets import secret_version
 from common.resources.kind import CustomResource, Kind
+from common.text import format_names
 lazy from common.features.classes.backups.delivery import Delivery
 
 log = logging.getLogger(__name__)
@@ -84,14 +85,17 @@ class BackupAccessKeeper(Upkeep):
 
     def _inputs(self, resource: CustomResource, grant: Grant) -> object:
         secrets = filter(None, (self._world.find_secret(grant.namespace, name) for name in grant.secret_names))
-        return resource.metadata.uid, grant, [secret_version(secret.metadata) for secret in secrets]
+        return (
+            resource.metadata.uid,
+            grant,
+            shared_with(resource),
+            [secret_version(secret.metadata) for secret in secrets],
+        )
 
     def _decision(self, resource: CustomResource) -> Decision:
         """A handover follows a disaster, so it is read from the class and waits for no rollout."""
         name = resource.class_record.name if resource.class_record else ""
-        found = self._world.custom[self._class_kind.key].get("", name)
-        owner = None if found is None or found.spec is None else found.spec.backup_owner or ""
-        return Decision(f"{self._class_kind.resource.kind} {name}", owner)
+        return class_decision(self._class_kind, name, self._world.custom[self._class_kind.key].get("", name))
 
     async def _deliver(
         self, key: Key, resource: CustomResource, grant: Grant, decision: Decision, access: _Access
@@ -108,19 +112,23 @@ class BackupAccessKeeper(Upkeep):
             failure = failure_of(error)
             access.condition = Condition(BACKUP_ACCESS, "False", failure.reason, failure.message)
         else:
-            access.condition = failing_condition(BACKUP_ACCESS, current) if current else _granted(grant, former)
+            access.condition = (
+                failing_condition(BACKUP_ACCESS, current) if current else _granted(grant, shared_with(resource), former)
+            )
             delay = CHECK_SECONDS if all(one.reason == FOLDER_TAKEN for one in (*current, *former)) else RETRY_SECONDS
         access.due = self._world.now + delay
         access.task = None
         self._world.requeue(key)
 
 
-def _granted(grant: Grant, former: list[SpecFinding]) -> Condition:
+def _granted(grant: Grant, readers: tuple[str, ...], former: list[SpecFinding]) -> Condition:
     place = grant.backups.destination
     url = grant.folder_url(place)
     message = f"Secret {grant.credentials_secret(place)} has the credentials of this namespace for {url}"
     if any(one.gcs is not None for one in grant.places):
         message += ". The permissions of the Google service account were not checked"
+    if readers:
+        message += f". The backups of this cluster are shared with namespace {format_names(readers)}"
     for finding in former:
         message += f". Only for a former destination: {finding.message}"
     return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message[:MAX_MESSAGE_LENGTH])

@@ -9,6 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.features.backups.lineage.model import Branch
+from common.resources.kind import CustomResource, Kind
 
 FOLDER_TAKEN = "FolderTaken"
 
@@ -31,6 +32,12 @@ class Decision(Struct, frozen=True):
     """With its kind, such as `EtcdClass standard`."""
     owner: str | None
     """Empty if the field is not set, and None if the class is missing or invalid."""
+
+
+def class_decision(class_kind: Kind, name: str, found: CustomResource | None) -> Decision:
+    """Return the decision of the class with this name."""
+    owner = None if found is None or found.spec is None else found.spec.backup_owner or ""
+    return Decision(f"{class_kind.resource.kind} {name}", owner)
 
 
 class Claimant(Struct, frozen=True, kw_only=True):

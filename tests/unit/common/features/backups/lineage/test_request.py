@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.features.backups.lineage.decision import Action, Intent, Predecessor, decide
+from common.features.backups.lineage.decision import Action, Intent, NamedCluster, decide
 from common.features.backups.lineage.model import Ancestry, Branch, Fork, OwnerRecord
 from common.features.backups.lineage.ownership import Claim, judge_claim
 from common.features.backups.lineage.request import Request, Seed, may_have_restored
@@ -172,7 +172,7 @@ TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
     ],
 )
 def test_history_follows_a_rename(own, former, state, expected):
-    predecessor = Predecessor(destinations={"former": None if former is None else holding(*former)}, **state)
+    predecessor = NamedCluster(destinations={"former": None if former is None else holding(*former)}, **state)
     found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), predecessor=predecessor)
     assert found.action is (Action.RESTORE if expected else Action.WAIT)
     assert [source.newest.name for source in found.sources[:1]] == ([expected] if expected else [])

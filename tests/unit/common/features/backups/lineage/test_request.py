@@ -173,7 +173,7 @@ TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
 )
 def test_history_follows_a_rename(own, former, state, expected):
     predecessor = NamedCluster(destinations={"former": None if former is None else holding(*former)}, **state)
-    found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), predecessor=predecessor)
+    found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), named=predecessor)
     assert found.action is (Action.RESTORE if expected else Action.WAIT)
     assert [source.newest.name for source in found.sources[:1]] == ([expected] if expected else [])
 

@@ -130,6 +130,7 @@ nav:
       - Verify, copy and download: cli/verify-copy-download.md
       - Work with a copy: copies.md
       - Recover a lost cluster: disaster-recovery.md
+      - The life of a database: lifecycle.md
       - Change where backups go: backup-locations.md
       - Prove recoverability: recoverability.md
       - Configure Jobs: jobs.md

@@ -206,6 +206,7 @@ RELEASE = (
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("two-losses", "recreation", "two_losses"),
     _e2e("history", "recreation", "history"),
+    _e2e("lifecycle", "recreation", "lifecycle"),
     _e2e("prune", "recreation", "prune"),
     _e2e("two-teams", "recreation", "two_teams"),
     _e2e("destinations", "recreation", "destinations"),

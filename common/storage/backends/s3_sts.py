@@ -153,8 +153,8 @@ async def check_read_only(keys: AccessKeys, folder: Folder) -> None:
     Neither request can change a backup: the object does not exist, and the upload has a wrong checksum.
     """
     url = f"{folder.bucket_url}/{quote(folder.path)}/{_ABSENT_NAME}"
-    upload = await send("s3", url, keys, folder, "PUT", {"Content-MD5": content_md5(b"")}, b"check")
-    for response in (upload, await send("s3", url, keys, folder, "DELETE")):
+    for method, headers, body in (("PUT", {"Content-MD5": content_md5(b"")}, b"check"), ("DELETE", {}, b"")):
+        response = await send("s3", url, keys, folder, method, headers, body)
         if response.status >= 500:
             raise Failure(failure.STORAGE_ERROR, f"Cannot tell whether the credentials are read-only ({response})")
         if response.status != 403:

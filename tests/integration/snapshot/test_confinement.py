@@ -13,7 +13,7 @@ from botocore.exceptions import ClientError
 from msgspec.structs import astuple, replace
 
 from common.storage.backends.s3 import Bucket
-from common.storage.backends.s3_sts import AccessKeys, Folder, Role, assume_role, check_confinement
+from common.storage.backends.s3_sts import AccessKeys, Folder, Role, assume_role, check_confinement, check_read_only
 from common.storage.failure import Failure
 from common.storage.secret_keys import OWN_NAMES
 from common.storage.transfer.multipart import upload
@@ -190,3 +190,31 @@ async def test_a_failure_names_the_server_and_no_key(bucket):
     assert "wrong-secret" not in str(raised.value)
     with pytest.raises(Failure, match=r"EndpointUnreachable: Cannot reach 127\.0\.0\.1"):
         await assume_role(PLATFORM, replace(ROLE, endpoint=f"http://127.0.0.1:{free_port()}"), folder)
+
+
+async def test_a_reader_can_only_read_the_backups_of_one_cluster(bucket):
+    folder = folder_of(bucket, "team-ab/db")
+    bucket.write("teams/team-ab/db2/backup", b"data")
+    keys, _ = await assume_role(PLATFORM, replace(ROLE, read_only=True), folder)
+    await check_confinement(keys, folder)
+    await check_read_only(keys, folder)
+    config = Config(s3={"addressing_style": "path"})
+    session = boto3.Session(*astuple(keys))
+    client = session.client("s3", REGION, endpoint_url=bucket.url, verify=str(bucket.server.ca), config=config)
+    assert client.get_object(Bucket=bucket.bucket, Key=THEIRS)["Body"].read() == b"data"
+    requests = [
+        ("get_object", {"Key": "teams/team-ab/db2/backup"}),
+        ("list_objects_v2", {"Prefix": "teams/team-ab/"}),
+        ("put_object", {"Key": THEIRS, "Body": b"other"}),
+        ("delete_object", {"Key": THEIRS}),
+        ("create_multipart_upload", {"Key": THEIRS}),
+    ]
+    for operation, arguments in requests:
+        with pytest.raises(ClientError, match="AccessDenied"):
+            getattr(client, operation)(Bucket=bucket.bucket, **arguments)
+
+
+async def test_credentials_that_can_write_fail_the_check_which_stores_nothing(bucket):
+    with pytest.raises(Failure, match="can also write or delete"):
+        await check_read_only(PLATFORM, folder_of(bucket, "team-ab/db"))
+    assert bucket.server.versions(bucket.bucket) == ([THEIRS], [])

@@ -165,3 +165,45 @@
     before: return rollout.stable_revision == revision and not
     after: return not
   caught_by: tests/unit/common/features/classes/test_admission.py::test_a_cluster_that_is_not_changed_takes_only_a_stable_revision
+
+- name: A clone gets credentials without the consent of its source
+  edits:
+  - file: common/features/classes/sharing/delivery.py
+    before: "if self._reader not in readers_of(source):"
+    after: "if False:"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_clone_needs_consent_and_then_has_a_history_of_its_own
+
+- name: A clone keeps its access after it has started
+  edits:
+  - file: common/features/classes/sharing/keeper.py
+    before: "(request.schedule or is_starting(cluster))"
+    after: "True"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_clone_needs_consent_and_then_has_a_history_of_its_own
+
+- name: A withdrawn consent applies again once the source is deleted
+  edits:
+  - file: common/features/classes/backups/folder.py
+    before: "if readers != (await self.readers() or ()):"
+    after: "if readers:"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_withdrawal_ends_the_access_and_outlives_the_cluster
+
+- name: A namesake in another Kubernetes cluster shares the owner's backups
+  edits:
+  - file: common/features/classes/sharing/delivery.py
+    before: "await self._require_own_folder(grant, class_name)"
+    after: "pass"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_namesake_in_another_kubernetes_cluster_cannot_consent_for_the_owner
+
+- name: A clone gets a token that can write
+  edits:
+  - file: common/features/classes/backups/credentials.py
+    before: "        _require_read_only_token(source)\n"
+    after: "        pass\n"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_token_that_can_write_is_not_handed_out
+
+- name: A lost clone starts from its source again
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "if request.clone and use is Use.NEW:"
+    after: "if request.clone:"
+  caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_clone_needs_consent_and_then_has_a_history_of_its_own

@@ -153,7 +153,7 @@ class Team:
 
         def backed_up(kind, name):
             schedules = self._status(V1, kind, name).get("backupSchedules", ())
-            times = (one.get("recoveryPoint", "") for one in schedules if one["destination"] == f"s3://{bucket}")
+            times = (one.get("newestTime", "") for one in schedules if one["destination"] == f"s3://{bucket}")
             return State(max(times, default="") > since, str(schedules))
 
         for kind, name in (*((kind, self.name) for _, kind in KINDS[:2]), ("PrometheusSnapshot", prometheus)):

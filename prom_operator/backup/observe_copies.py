@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import BackupLocation, CopyPod, CustomResource, Key, World
-from common.sdk.backups import with_copies, with_locations
+from common.sdk import CopyPod, CustomResource, Key, World
+from common.sdk.backups import ServerHistory, with_copies, with_locations
 from common.sdk.workload import standard_labels
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, shard_name
-from prom_operator.backup.class_schedules import class_schedules
 from prom_operator.backup.observation import SnapshotObservation, Snapshots
 from prom_operator.backup.observe_sources import observe_sources
 from prom_operator.server.names import OPERATOR, SNAPSHOT_APPLICATION
@@ -39,17 +38,7 @@ def with_former_locations(observed: SnapshotObservation, resource: CustomResourc
     pod = CopyPod("prom_operator", labels, source.replica.pod_template if source else {}, observed.spec.jobs)
     shards = [shard_name(one.replica.shard) for one in observed.sources]
     cluster = source.meta if source else None
-    inherited = _inherited_locations(key, observed.spec, world)
-    snapshots = with_locations(
-        observed.snapshots, resource, world, pod, cluster=cluster, shards=shards, inherited=inherited
-    )
+    server = world.resource(Key(PROMETHEUS.key, key.namespace, observed.spec.prometheus_name))
+    history = None if server is None else ServerHistory(server, world.custom[key.kind].of(key.namespace), world.now)
+    snapshots = with_locations(observed.snapshots, resource, world, pod, cluster=cluster, shards=shards, server=history)
     return replace(observed, snapshots=snapshots)
-
-
-def _inherited_locations(key: Key, spec: PrometheusSnapshotSpec, world: World) -> tuple[BackupLocation, ...]:
-    """The first schedule of a class takes over the history of those that the class has renamed or removed."""
-    server = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))
-    if server is None or server.class_record is None:
-        return ()
-    schedules = class_schedules(server, world.custom[key.kind].of(key.namespace))
-    return schedules.inherited if schedules.inherited and schedules.desired[0]["metadata"]["name"] == key.name else ()

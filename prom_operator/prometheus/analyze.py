@@ -29,13 +29,15 @@ def _findings(observed: Observation, outcome: Outcome) -> Plan:
     search = reported_search(observed)
     origin = data_origin(observed)
     request = report_unused_request(search, origin)
+    locations = Plan(annotations=observed.locations_record)
     if not outcome.is_accepted:
-        return combine(request, report_search(search, PROMETHEUS, "undecided"))
+        return combine(request, locations, report_search(search, PROMETHEUS, "undecided"))
     backfill = None if origin == "undecided" else report_backfill(observed)
     return combine(
         None if outcome.is_halted else plan_backfill(observed),
         request,
         backfill or report_search(search, PROMETHEUS, origin),
+        locations,
         Plan(tuple(class_schedule_steps(observed.class_schedules))),
         Plan(annotations=first_secrets_annotation(observed)),
         None if outcome.is_halted else record_v2_defaults(observed),

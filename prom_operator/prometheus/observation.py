@@ -105,6 +105,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     misplaced_pvcs: Mapping[str, str] = {}
     """The PVCs that no node in the zone of their shard can mount, with that zone. Observed only if the zones change."""
     class_schedules: ClassSchedules = ClassSchedules()
+    locations_record: Mapping[str, str] = {}
+    """The desired annotation with the locations of its backups."""
     backup_search: BackupSearch = BackupSearch()
     tool_managed: bool = False
     """Helm, or a GitOps or backup tool, has created the resource."""

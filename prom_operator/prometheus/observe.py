@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
-from common.sdk.backups import CREATED_BY_RESTORE, FINAL_PHASES, initial_restore_name, key_prefix
+from common.sdk.backups import CREATED_BY_RESTORE, FINAL_PHASES, ServerHistory, initial_restore_name, key_prefix
 from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
 from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, BackupSearch, Location, copy_location, observe_search
 from common.sdk.rehearsal import is_rehearsal_copy, original_of
@@ -63,6 +63,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
         class_schedules=scheduled,
+        locations_record=_observe_locations_record(key, resource, world),
         backup_search=_observe_backup_search(key, resource, scheduled, world),
         tool_managed=is_tool_managed(resource),
         initial_restore=_observe_initial_restore(key, resource, world),
@@ -139,7 +140,13 @@ def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]
 def _observe_class_schedules(key: Key, resource: CustomResource, world: World) -> ClassSchedules:
     if key.kind != v1.KIND.key:
         return ClassSchedules()
-    return class_schedules(resource, world.custom[v1_snapshot.KIND.key].of(key.namespace))
+    return class_schedules(resource, world)
+
+
+def _observe_locations_record(key: Key, resource: CustomResource, world: World) -> dict[str, str]:
+    if key.kind != v1.KIND.key or world.offline:
+        return {}
+    return ServerHistory(resource, world.custom[v1_snapshot.KIND.key].of(key.namespace), world.now).annotations()
 
 
 def _observe_backup_search(key: Key, resource: CustomResource, scheduled: ClassSchedules, world: World) -> BackupSearch:

@@ -26,7 +26,7 @@ def backfill_job(name: str, replica: Replica, location: SnapshotLocation, observ
         {"name": _TARGET_VOLUME, "persistentVolumeClaim": {"claimName": replica.pvc_name}},
     ]
     task = restore_task(replica, location, observed, {"affinity": next_to_pod(replica.pod), "volumes": volumes})
-    job = build_job(name, replace(task, arguments=[*task.arguments, "--flush-head"]))
+    job = build_job(name, replace(task, arguments=[*task.arguments, "--flush-head", f"--head-of={TARGET_DIR}"]))
     mount = data_mount(replica.spec.storage, _TARGET_VOLUME, TARGET_DIR, "prometheus-db") | {"name": _TARGET_VOLUME}
     command = ["backfill", f"--target={TARGET_DIR}", f"--before={observed.spec.source.before}"]
     original = observed.containers[replica.shard]

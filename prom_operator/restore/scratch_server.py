@@ -32,7 +32,7 @@ def with_server(
 ) -> Manifest:
     """Make the restore an init container, followed by a server like the `original` container, and by a command.
 
-    `flags` are for the server, and `mounts` for the command.
+    `flags` are for the server, and `mounts` for the command. The restore can only read those.
     """
     restore = find_container(pod, RESTORE)
     data = [mount for mount in restore["volumeMounts"] if mount["name"] == DATA_VOLUME]
@@ -54,9 +54,11 @@ def with_server(
     }
     arguments = ["prom_operator", *command, f"--data={DATA_DIR}", f"--url=http://{_ADDRESS}"]
     main = {**restore, "name": command[0], "args": arguments, "volumeMounts": [*data, *mounts]}
+    read_only = [{**mount, "readOnly": True} for mount in mounts]
+    download = {**restore, "volumeMounts": [*restore["volumeMounts"], *read_only]}
     spec = pod["spec"]
     containers = {
-        "initContainers": [*spec.get("initContainers", ()), restore, server],
+        "initContainers": [*spec.get("initContainers", ()), download, server],
         "containers": [main if container["name"] == RESTORE else container for container in spec["containers"]],
     }
     return {**pod, "spec": {**spec, **containers}}

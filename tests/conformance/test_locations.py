@@ -165,6 +165,19 @@ def test_the_plan_says_what_becomes_of_the_former_location_and_a_revert_returns_
     assert running.wait(60, lambda: not workloads(running))
 
 
+@pytest.mark.parametrize("application", [Etcd])
+def test_the_plan_says_that_a_former_second_copy_is_left_behind(running):
+    def notes(bucket):
+        edit_schedule(running, copy={"schedule": "@yearly", "destination": {"bucket": bucket, "prefix": "c"}})
+        messages = running.forecasts.last.messages
+        running.wait(30)
+        return [message for message in messages if "left behind" in message]
+
+    assert not notes("offsite")
+    (note,) = notes("elsewhere")
+    assert "s3://offsite/c" in note
+
+
 @pytest.mark.parametrize("application", [WithStreamers])
 def test_the_stream_continues_in_the_former_location(running):
     edit_schedule(running, continuous=True)

@@ -95,7 +95,7 @@ def test_the_key_of_the_backups_is_data_and_another_secret_is_not(scenario, plan
 
 
 @pytest.mark.parametrize("scenario", ["prometheus"], indirect=True)
-def test_the_history_in_a_removed_schedule_is_lost_unless_another_one_names_its_location(scenario, plan_without):
+def test_a_removed_schedule_is_data_loss_only_if_it_is_the_last(scenario, plan_without):
     scenario.wait(400)
     live = scenario.kubernetes.api.require(scenario.adapter.application.snapshot, "db")
     schedule = {name: live[name] for name in ("apiVersion", "kind", "spec")} | {"metadata": {"name": "db"}}
@@ -105,10 +105,11 @@ def test_the_history_in_a_removed_schedule_is_lost_unless_another_one_names_its_
     def losses(report):
         return [loss["why"] for one in report["resources"] for loss in one["dataLoss"]]
 
+    (loss,) = losses(plan_without(schedule))
+    assert "The last schedule is removed" in loss
     scenario.kubernetes.api.apply(moved, "kubectl")
-    for added in ([], [moved]):
-        (loss,) = losses(plan_without(schedule, added=added))
-        assert live["status"]["backupLocations"][0]["url"] in loss
-    reverted = merged(renamed, {"spec": {"destination": {"prefix": "default/db"}}})
-    assert not losses(plan_without(schedule, added=[reverted]))
+    assert not losses(plan_without(schedule, added=[moved]))
+    report = plan_without(schedule)
+    assert not losses(report)
+    assert "stay restorable" in report["resources"][0]["notes"][0]
     assert not losses(plan_without(schedule, scenario.user.manifest))

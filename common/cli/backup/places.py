@@ -13,9 +13,9 @@ from common.cli.api import Api, Object
 from common.cli.backup.flags import FLAGS, DestinationFlags
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
-from common.features.backups.api import Destination
+from common.features.backups.api import BackupLocation, Destination
 from common.features.backups.job_settings import JobSettings
-from common.features.backups.locations.records import former_locations, schedule_of
+from common.features.backups.locations.records import ClusterName, cluster_locations, reported_locations, schedule_of
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
@@ -40,8 +40,7 @@ def find_places(api: Api, subject: Subject, *, former: bool = False) -> list[Pla
     """
     places = subject.feature.own_places(api, subject)
     resources = snapshot_resources(api, subject)
-    owners = [subject.live.object, *resources] if subject.live else resources
-    earlier = [place for owner in owners for place in _former_places(subject, owner)] if former else []
+    earlier = list(_former_places(subject, resources)) if former else []
     for resource in resources:
         # A destination that has never worked may be a typing error.
         worked = "uid" not in resource["metadata"] or (resource.get("status") or {}).get("phase") == "Succeeded"
@@ -51,12 +50,26 @@ def find_places(api: Api, subject: Subject, *, former: bool = False) -> list[Pla
     return [*(place for place in places if place.schedule), *earlier, *single]
 
 
-def _former_places(subject: Subject, resource: Object) -> Iterator[Place]:
-    """Yield those in the status of the cluster or of a snapshot resource, the most recent first."""
-    is_cluster = subject.live is not None and resource is subject.live.object
-    own = None if is_cluster else place_of(subject, resource)
+def _former_locations(subject: Subject, resources: Sequence[Object]) -> Iterator[tuple[BackupLocation, Place | None]]:
+    """Yield those that a snapshot resource lists, with its place, and then the others of the cluster."""
+    cluster = ClusterName(subject.namespace, subject.name)
+    listed = set()
+    for resource in resources:
+        for location in reported_locations(resource.get("status") or {}):
+            listed.add(cluster.digest(schedule_of(location)))
+            if location.state != "Current":
+                yield location, place_of(subject, resource)
+    if subject.live is not None:
+        annotations = subject.live.object["metadata"].get("annotations") or {}
+        own = cluster_locations(cluster, annotations, subject.live.object.get("status") or {})
+        former = (location for location in own if location.state != "Current")
+        yield from ((location, None) for location in former if cluster.digest(schedule_of(location)) not in listed)
+
+
+def _former_places(subject: Subject, resources: Sequence[Object]) -> Iterator[Place]:
+    """Yield the former locations of each schedule, the most recent first."""
     counts = Counter[str]()
-    for location in former_locations(resource.get("status") or {}):
+    for location, own in _former_locations(subject, resources):
         schedule = schedule_of(location)
         counts[schedule.name] += 1
         number = counts[schedule.name]

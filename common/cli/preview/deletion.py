@@ -9,7 +9,7 @@ from common.control.operator import World
 from common.control.reconcile.bookkeeping import resource_key
 from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.api import SnapshotSchedule, StorageLocation
-from common.features.backups.locations.records import former_locations, schedule_of
+from common.features.backups.locations.records import locations_of, schedule_of
 from common.features.classes.backups.platform_secrets import Purpose
 from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.features.recoverability.assessment import assess
@@ -22,6 +22,11 @@ _CLASS = (
     "Its clusters keep their defaults and their backups. One that is created again, as after the loss of its "
     "namespace, waits until the class is back."
 )
+_SCHEDULE = (
+    "Its schedule stops. While the server exists, the backups stay restorable with `triad restore`. Unless the "
+    "schedule is suspended, they expire under its retention while another one runs."
+)
+_COPY = "Its second copy is left behind. It does not expire, and no recovery searches it."
 _ROOT_KEY = "It is the root key of a class. Without it, the backups of a lost namespace cannot be decrypted"
 
 
@@ -85,8 +90,9 @@ def _of_resource(kind: Kind, namespace: str, name: str, world: World) -> Forecas
     if found is not None and kind.is_cluster:
         return _of_cluster(found, world, with_namespace=False)
     if found is not None and kind.family == "snapshot":
-        stops = "Its schedule stops. " if getattr(found.spec, "schedule", None) else ""
-        return Forecast(messages=(f"{stops}Its backups stay, and no longer expire.",))
+        if getattr(found.spec, "schedule", None) is None:
+            return Forecast(messages=("Its backups stay, and no longer expire.",))
+        return Forecast(messages=(_SCHEDULE, *([_COPY] if found.spec.copy else [])))
     return Forecast()
 
 
@@ -131,7 +137,7 @@ def _of_input(resource: Resource, name: str, cluster: CustomResource, world: Wor
     if resource == PVC and any(pvc.metadata.name == name for pvc in world.owned(resource_key(cluster), PVC)):
         losses.append(DataLoss(PVC.kind, name, f"It has data of {subject}"))
     current = [schedule.spec for schedule in effective_schedules(cluster, world)]
-    former = list(_former_schedules(cluster, world))
+    former = [replace(schedule_of(one), copy=None) for one in locations_of(cluster) if one.state != "Current"]
     in_use = {place.secret_name for schedule in current for place in _places(schedule)}
     for schedule in (*current, *former):
         is_former = schedule not in current
@@ -148,13 +154,6 @@ def _of_input(resource: Resource, name: str, cluster: CustomResource, world: Wor
                 elif not is_former:
                     messages.append(f"The {backups} fail without it, unless the schedule names another Secret.")
     return Forecast(data_loss=tuple(losses), messages=tuple(messages))
-
-
-def _former_schedules(cluster: CustomResource, world: World) -> Iterator[SnapshotSchedule]:
-    meta = cluster.metadata
-    kinds = schedule_kinds(world) if cluster.kind.isolate_copy is not None else ()
-    for resource in (cluster, *(run for kind in kinds for run in world.runs(kind, meta.namespace, meta.name))):
-        yield from (replace(schedule_of(location), copy=None) for location in former_locations(resource.status))
 
 
 def _places(schedule: SnapshotSchedule) -> list[StorageLocation]:

@@ -9,10 +9,11 @@ from common.cli.preview.keys import lost_keys
 from common.cli.preview.retention import retention_losses
 from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule
-from common.features.backups.locations.history import History
+from common.features.backups.locations.history import History, copies_of
 from common.features.backups.locations.records import (
     ClusterName,
     has_locations,
+    locations_of,
     locations_of_spec,
     reported_locations,
     schedule_of,
@@ -44,35 +45,26 @@ async def with_location_effects(forecast: Forecast, edit: Edit) -> Forecast:
         cluster = ClusterName.of(after)
         schedules = schedules_of(after.spec, edit.key.name)
         previous = _previous(before, now)
-        has_schedule = bool(schedules)
-        forgotten = []
     elif after.kind.classes is not None:
         cluster = ClusterName(edit.key.namespace, edit.key.name)
         old = effective_schedules(before, edit.before)
         new = effective_schedules(after, edit.after)
-        schedules = _generated(new)
-        previous = tuple(_previous_of_generated(cluster, old, now))
-        has_schedule = bool(new)
-        forgotten = [] if schedules else _forgotten(cluster, previous, new)
-        expired = retention_losses(kind, edit.key.name, _generated(old), schedules)
+        schedules = [one.spec for one in new]
+        previous = _previous_of_server(before, old, now)
+        expired = retention_losses(kind, edit.key.name, _generated(old), _generated(new))
         forecast = replace(forecast, data_loss=(*forecast.data_loss, *expired))
     else:
         return forecast
     history = History(cluster=cluster, previous=previous, schedules=schedules, now=now)
     in_spec = {cluster.digest(schedule_of(one)) for one in previous if one.state == "Current"}
     losses, unknown = await lost_keys(history, edit)
-    if in_spec and not has_schedule:
+    if in_spec and not schedules:
         losses.append(LAST_SCHEDULE)
-    messages = []
+    messages = list(_left_copies(history))
     for location in history.former():
         is_left = location.digest in in_spec
         if cause := _lost_access(edit, before, after, location, is_left=is_left):
             losses.append(f"The backups in {location.status.url} can no longer be restored: {cause}")
-        elif location.digest in forgotten:
-            losses.append(
-                f"No recovery would find the backups in {location.status.url}, because {location.schedule.name} is "
-                "deleted with its status. To keep them, suspend the schedule instead of removing it"
-            )
         elif is_left:
             messages.append(_describe(location))
     return replace(
@@ -88,19 +80,6 @@ def _generated(schedules: Sequence[EffectiveSchedule]) -> list[SnapshotSchedule]
     return [one.spec for one in schedules if not one.is_independent]
 
 
-def _forgotten(
-    cluster: ClusterName, previous: Sequence[BackupLocation], remaining: Sequence[EffectiveSchedule]
-) -> list[str]:
-    """Return the digests of the locations that only the status of a deleted schedule resource names.
-
-    Another schedule of the class would take them over, but a user's own resource does not.
-    """
-    names = {one.spec.name for one in remaining}
-    addresses = {cluster.address(one.spec) for one in remaining}
-    deleted = (one for one in map(schedule_of, previous) if one.name not in names)
-    return [cluster.digest(one) for one in deleted if cluster.address(one) not in addresses]
-
-
 def _previous(before: CustomResource, now: float) -> tuple[BackupLocation, ...]:
     """A location counts as holding backups unless the status shows that it has never taken over."""
     known = reported_locations(before.status) or locations_of_spec(before, before.spec)
@@ -109,14 +88,20 @@ def _previous(before: CustomResource, now: float) -> tuple[BackupLocation, ...]:
     return tuple(replace(one, newest_time=one.newest_time or timestamp(now)) for one in known)
 
 
-def _previous_of_generated(
-    cluster: ClusterName, schedules: Sequence[EffectiveSchedule], now: float
-) -> Iterator[BackupLocation]:
+def _previous_of_server(
+    server: CustomResource, schedules: Sequence[EffectiveSchedule], now: float
+) -> tuple[BackupLocation, ...]:
+    """Return the locations of the schedules that an edit of the server can change, and all former ones."""
+    cluster = ClusterName.of(server)
+    previous: list[BackupLocation] = []
     for one in (one for one in schedules if not one.is_independent):
         if one.resource is None:  # the user may be unable to list it
-            yield cluster.current(one.spec, newest_time=timestamp(now))
+            previous.append(cluster.current(one.spec, newest_time=timestamp(now)))
         else:
-            yield from _previous(one.resource, now)
+            previous += _previous(one.resource, now)
+    known = {cluster.digest(schedule_of(one)) for one in previous}
+    former = (one for one in locations_of(server) if one.state != "Current")
+    return *previous, *(one for one in former if cluster.digest(schedule_of(one)) not in known)
 
 
 def _lost_access(
@@ -146,6 +131,18 @@ def _serves_another_server(location: FormerLocation) -> bool:
     destinations = (successor.destination for successor in location.successors)
     others = (new for new in destinations if (new.provider, new.endpoint) != (old.provider, old.endpoint))
     return any(new.secret_name == old.secret_name for new in others)
+
+
+def _left_copies(history: History) -> Iterator[str]:
+    """No status remembers the destination of a second copy."""
+    cluster = history.cluster
+    named = set(map(cluster.address, (*history.schedules, *copies_of(history.schedules))))
+    for copy in copies_of(schedule_of(one) for one in history.previous if one.state == "Current"):
+        if cluster.address(copy) not in named:
+            yield (
+                f"The copy of schedule {copy.name} in {copy.destination.url(cluster.prefix(copy))} is left behind. It "
+                "does not expire, and no recovery searches it. To list or restore it, name it with --destination."
+            )
 
 
 def _describe(location: FormerLocation) -> str:

@@ -12,7 +12,6 @@ from common.cli.features.values import value
 from common.cli.preview import files
 from common.cli.preview.coverage import FLUX_GROUP, Ledger, group_and_kind
 from common.cli.preview.deletion import deletion_forecast, root_key_forecast
-from common.cli.preview.forgotten import forgotten_locations
 from common.cli.preview.result import Preview
 from common.cli.preview.schedules import with_ended_backups
 from common.cli.preview.worlds import Overlay, Worlds, load_worlds
@@ -79,9 +78,6 @@ def preview_removals(
         forecasts = {
             one: deletion_forecast(resource, one.namespace, one.name, worlds) for one, resource in deleted.items()
         }
-        for one in deleted:
-            forgotten = forgotten_locations(one, deleted, present, namespace, worlds)
-            forecasts[one] = replace(forecasts[one], data_loss=(*forecasts[one].data_loss, *forgotten))
         relevant = (one for one in deleted if deleted[one] not in _OF_ANY_APPLICATION or forecasts[one] != Forecast())
         previews += (replace(one, forecast=forecasts[one]) for one in relevant)
         previews = with_ended_backups(previews, present, namespace, worlds)

@@ -17,6 +17,7 @@ def watch_runs(operator: Operator, world: World) -> None:
         world.custom[kind.key].on_change.append(partial(_wake_pending_runs, run_kinds, world))
     for kind in run_kinds:
         world.custom[kind.key].on_change.append(partial(_wake_cluster, cluster_kinds, world))
+        world.custom[kind.key].on_change.append(partial(_wake_for_schedule, cluster_kinds, world))
 
 
 def _wake_pending_runs(kinds: list[Kind], world: World, old: CustomResource | None, new: CustomResource | None) -> None:
@@ -34,3 +35,17 @@ def _wake_cluster(kinds: list[Kind], world: World, old: CustomResource | None, n
         return
     if (cluster := cluster_of_run(new)) is not None:
         world.requeue_named(kinds, *cluster)
+
+
+def _wake_for_schedule(kinds: list[Kind], world: World, old: CustomResource | None, new: CustomResource | None) -> None:
+    """A cluster records the locations of its schedules, and passes them on when a schedule comes or goes."""
+    clusters = {cluster_of_run(run) for run in (old, new) if run is not None and _is_scheduled(run)}
+    for namespace, name in sorted(filter(None, clusters)):
+        world.requeue_named(kinds, namespace, name)
+        if (old is None or new is None) and (run := old or new) is not None:
+            for sibling in filter(_is_scheduled, world.runs(run.kind, namespace, name)):
+                world.requeue(Key(run.kind.key, namespace, sibling.metadata.name))
+
+
+def _is_scheduled(run: CustomResource) -> bool:
+    return bool(getattr(run.spec, "schedule", None))

@@ -1,15 +1,17 @@
 """Reads the schedules that are in effect for a cluster, whether they are in its spec or resources of their own."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from itertools import count
 
 import msgspec
 from msgspec.structs import replace
 
 from common.control.operator import World
 from common.features.backups.api import SCHEDULES_FIELD, SnapshotSchedule
+from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.classes.backups.defaults import SCHEDULES
 from common.features.classes.backups.overrides import separate_schedules
-from common.features.classes.schedules import EffectiveSchedule
+from common.features.classes.schedules import EffectiveSchedule, why_unprotected
 from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
 from common.json_types import JsonDict
 from common.keys import core_keys
@@ -38,21 +40,53 @@ def effective_schedules(cluster: CustomResource, world: World) -> list[Effective
     ]
 
 
+def generated_schedules(cluster: CustomResource, world: World, taken: Collection[str]) -> dict[str, JsonDict]:
+    """Return the schedules of a cluster's class, by the names of the resources to generate. A copy gets none.
+
+    A user's resource that has `taken` such a name replaces the schedule, unless that ends the required backups.
+    """
+    record = cluster.class_record
+    if record is None or is_copy(cluster.metadata):
+        return {}
+    of_class = {f"{cluster.metadata.name}-{fields['name']}": fields for fields in _of_class(cluster, world)}
+    generated = {name: fields for name, fields in of_class.items() if name not in taken}
+    if not record.limits.backups_required:
+        return generated
+    if generated != of_class and not _protects(generated, cluster, world):
+        for name in (name for name in of_class if name in taken):
+            generated[_free_name(name, {*taken, *of_class})] = of_class[name]
+    # An apply resets only the fields that its manifest has.
+    return {name: {"suspend": False} | fields for name, fields in generated.items()}
+
+
+def _protects(generated: dict[str, JsonDict], cluster: CustomResource, world: World) -> bool:
+    volumes: ObservedSnapshots[SnapshotEntry] = ObservedSnapshots()
+    schedules = (one for kind in schedule_kinds(world) for one in _schedules(kind, generated, cluster, world))
+    return any(not why_unprotected(one, "", volumes, world.now) for one in schedules)
+
+
+def _free_name(name: str, taken: Collection[str]) -> str:
+    return next(numbered for number in count(2) if (numbered := f"{name}-{number}") not in taken)
+
+
 def _separate_schedules(kind: Kind, cluster: CustomResource, world: World) -> Iterator[EffectiveSchedule]:
-    """The record is ahead of the resources that are generated from it. A user's resource takes the place of one."""
+    """The record is ahead of the resources that are generated from it."""
+    resources = world.custom[kind.key].of(cluster.metadata.namespace)
+    taken = {one.metadata.name for one in resources if not _is_generated(one)}
+    return _schedules(kind, generated_schedules(cluster, world, taken), cluster, world)
+
+
+def _schedules(
+    kind: Kind, generated: dict[str, JsonDict], cluster: CustomResource, world: World
+) -> Iterator[EffectiveSchedule]:
     meta = cluster.metadata
-    for fields in _of_class(cluster, world):
-        name = f"{meta.name}-{fields['name']}"
+    for name, fields in generated.items():
         found = world.custom[kind.key].get(meta.namespace, name)
-        if found is None or _is_generated(found):
-            schedule = replace(msgspec.convert(fields, SnapshotSchedule), name=name)
-            yield EffectiveSchedule(schedule, _evidence(cluster, found), resource=found)
+        schedule = replace(msgspec.convert(fields, SnapshotSchedule), name=name)
+        yield EffectiveSchedule(schedule, _evidence(cluster, found), resource=found)
     for run in world.runs(kind, meta.namespace, meta.name):
         for schedule in () if _is_generated(run) else run.spec.as_schedules(run.metadata.name):
-            evidence = _evidence(cluster, run)
-            yield EffectiveSchedule(
-                replace(schedule, suspend=run.spec.suspend), evidence, is_independent=True, resource=run
-            )
+            yield EffectiveSchedule(schedule, _evidence(cluster, run), is_independent=True, resource=run)
 
 
 def _of_class(cluster: CustomResource, world: World) -> Iterator[JsonDict]:

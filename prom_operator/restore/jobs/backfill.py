@@ -20,6 +20,7 @@ from prom_operator.backup.jobs.archive import write_file
 from prom_operator.backup.jobs.capture import capture
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING
 from prom_operator.backup.jobs.tsdb import CHANGED, NOT_BLOCKS, BlockMeta, DataFile
+from prom_operator.backup.jobs.wal.head import Head
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.restore.jobs.restore import fit_result
 from prom_operator.restore.jobs.volume import STAGING_DIR, read_record
@@ -36,7 +37,7 @@ _HEAD_START = "prometheus_tsdb_head_min_time"
 
 
 def backfill(data: Path, server: PrometheusClient, target: Path, before: float) -> RestoreResult:
-    """Copy the blocks with the samples from before a time, the newest first. Raises Failure."""
+    """Copy the blocks with the samples from before a time. Raises Failure."""
     record = read_record(data)
     if record is None:
         raise Failure(SNAPSHOT_MISSING, f"Nothing was restored to {data}")
@@ -44,11 +45,20 @@ def backfill(data: Path, server: PrometheusClient, target: Path, before: float) 
         end = min(max(part.max_time for part in record.parts), round(before * 1000))
         _await_blocks(server, end)
         with capture(data) as tsdb:
-            for block in sorted(tsdb.blocks, key=lambda block: block.max_time, reverse=True):
+            for block in _in_safe_order(tsdb.blocks, target, end):
                 if block.min_time < end and not (target / block.ulid).exists():
                     files = [file for file in tsdb.block_files if file.name.startswith(f"{block.ulid}/")]
                     _add_block(block, files, target, end)
     return RestoreResult(**{name: getattr(record, name) for name in RestoreResult.__struct_fields__})
+
+
+def _in_safe_order(blocks: Sequence[BlockMeta], target: Path, end: int) -> list[BlockMeta]:
+    """The newest are first, in case the volume fills up. But those that replace the target's head leave no gap."""
+    with capture(target) as tsdb:
+        head_start = Head(tsdb).start
+    oldest_first = sorted(blocks, key=lambda block: block.max_time)
+    replacing = [block for block in oldest_first if min(block.max_time, end) > head_start]
+    return [*replacing, *(block for block in reversed(oldest_first) if block not in replacing)]
 
 
 def _await_blocks(server: PrometheusClient, end: int) -> None:

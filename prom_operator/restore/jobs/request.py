@@ -36,6 +36,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     replace: bool = False
     hold: bool = True
     flush_head: bool = False
+    head_of: Path | None = None
+    """The TSDB of the running server that is to get the blocks."""
 
     @property
     def is_on_demand(self) -> bool:

@@ -41,6 +41,7 @@ from prom_operator.backup.jobs.coverage import shard_count
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots, restored_together
 from prom_operator.backup.jobs.tsdb import NOT_BLOCKS
 from prom_operator.backup.jobs.wal.flush import flush_head
+from prom_operator.backup.jobs.wal.running_head import include_head
 from prom_operator.config.version import parse
 from prom_operator.restore.jobs.download import Damaged, Download, Downloader
 from prom_operator.restore.jobs.request import RestoreRequest
@@ -72,7 +73,10 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
         restore = _restore_combined if request.sources and not request.key else _restore_one
         record = restore(request, volume)
     if request.flush_head and record.parts:
-        flush_head(request.data, max(part.max_time for part in record.parts))
+        end = max(part.max_time for part in record.parts)
+        if request.head_of is not None:
+            include_head(request.data, request.head_of, end)
+        flush_head(request.data, end)
     if not request.sources and not request.restore_id:
         return RestoreResult(key=record.key, version=record.version)
     return RestoreResult(**{name: getattr(record, name) for name in RestoreResult.__struct_fields__})
@@ -222,6 +226,9 @@ def parser() -> argparse.ArgumentParser:
         help="accept any shard count, and replace another restore's data if no server has used it",
     )
     command.add_argument("--flush-head", action="store_true", help="make a server write all samples to blocks")
+    command.add_argument(
+        "--head-of", type=Path, metavar="FOLDER", help="with --flush-head, include the head of this running server"
+    )
     command.add_argument("--no-hold", dest="hold", action="store_false", help="do not protect snapshots from retention")
     add_termination_log_option(command)
     return command

@@ -6,6 +6,7 @@ import pytest
 
 from common.keys import user_keys
 from common.kube.resource import CRON_JOB
+from common.testing.kubernetes.documents import at, name_of
 from tests.conformance.classes.backed_up import is_open, offer_secrets
 from tests.conformance.classes.test_backups import AZURE
 from tests.conformance.verdicts.plan_command import run_plan, triad_plan
@@ -84,9 +85,41 @@ def test_a_renamed_or_moved_schedule_loses_no_location(team):
 @PROMETHEUS
 def test_a_users_own_resource_counts_as_a_remaining_schedule(team):
     start(team, keeps_own=True)
-    lost = losses(team, class_with(team))
-    assert "The last schedule is removed" not in lost
-    assert "No recovery would find" in lost
+    assert not losses(team, class_with(team))
+    team.api.apply(class_with(team), "kubectl")
+
+    def locations():
+        statuses = (one["status"] for one in team.api.all(team.scenario.adapter.application.snapshot))
+        return [(one["state"], one["schedule"]["name"]) for status in statuses for one in status["backupLocations"]]
+
+    assert team.scenario.wait(600, lambda: locations() == [("Current", "db"), ("Former", "db-hourly")]), locations()
+
+
+def running_schedules(team):
+    specs = {name_of(one): one["spec"] for one in team.api.all(team.scenario.adapter.application.snapshot)}
+    return [name for name, spec in specs.items() if not spec.get("suspend")]
+
+
+@PROMETHEUS
+def test_an_own_resource_replaces_the_required_schedule_only_while_it_runs(team):
+    start(team, limits={"backupsRequired": True})
+    snapshots = team.scenario.adapter.application.snapshot
+    spec = team.api.get(snapshots, "db-hourly")["spec"] | {"suspend": True}
+    team.api.delete(snapshots, "db-hourly")
+    team.api.create({"metadata": {"name": "db-hourly"}, "spec": spec}, snapshots)
+    assert team.scenario.wait(120, lambda: running_schedules(team) == ["db-hourly-2"])
+    assert team.scenario.wait(300, lambda: at(team.api.get(snapshots, "db-hourly-2"), "status", "lastSnapshotTime"))
+    assert team.api.get(snapshots, "db-hourly")["spec"]["suspend"]
+
+    team.api.patch(snapshots, "db-hourly", {"spec": {"suspend": False}})
+    assert team.scenario.wait(120, lambda: running_schedules(team) == ["db-hourly"])
+
+
+@PROMETHEUS
+def test_the_required_schedule_is_resumed_when_someone_suspends_it(team):
+    start(team, limits={"backupsRequired": True})
+    team.api.patch(team.scenario.adapter.application.snapshot, "db-hourly", {"spec": {"suspend": True}})
+    assert team.scenario.wait(120, lambda: running_schedules(team) == ["db-hourly"])
 
 
 @PROMETHEUS

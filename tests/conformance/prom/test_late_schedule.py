@@ -275,3 +275,18 @@ def test_recovered_server_gets_the_newer_history_of_a_later_schedule(lost):
     (added,) = (one["sources"] for one in recoveries if one.get("backfill"))
     assert [source["destination"]["prefix"] for source in added] == ["hourly"]
     lost.expect_history()
+
+
+def test_the_download_reads_the_head_of_the_running_server(lost, seed):
+    apply_restore(lost, seed)
+    lost.add_schedule(prefix="own")
+
+    def downloads():
+        pods = (job["spec"]["template"]["spec"] for job in lost.api.all(JOB))
+        return [one for pod in pods for one in pod.get("initContainers", ()) if "--flush-head" in one["args"]]
+
+    assert lost.scenario.wait(900, downloads)
+    download = downloads()[0]
+    (mount,) = (one for one in download["volumeMounts"] if one["name"] == "target")
+    assert mount["readOnly"]
+    assert f"--head-of={mount['mountPath']}" in download["args"]

@@ -38,3 +38,25 @@ def test_running_server_gets_each_sample_once_and_keeps_its_own(start, config, t
     query = {"query": "sum(count_over_time(steady[1d]))", "time": START + 300 * 60}
     (counted,) = successor.client.get("/api/v1/query", query)["result"]
     assert int(counted["value"][1]) == sum(metric == "steady" for metric, *_ in expected)
+
+
+@pytest.mark.timeout(400)
+def test_restored_server_keeps_the_samples_that_are_only_in_its_head(start, config, tmp_path):  # noqa: F811
+    lost = start("lost")
+    lost.write(range(200, 251), "steady", "unrelated")
+    lost.back_up(config, 251 * 60)
+    seeded = start("seeded")
+    seeded.write(range(110, 130), "steady", "seed")  # the head of its source, in two future blocks
+    seeded.write(range(255, 270), "steady", "new")
+
+    (tmp_path / "temporary").mkdir()
+    recover(config, tmp_path / "temporary/data", flush_head=True, head_of=seeded.data)
+    temporary = start("temporary", *SERVER_FLAGS, "--storage.tsdb.retention.time=100y", receives=False)
+    assert backfill(temporary.data, temporary.client, seeded.data, START + 254 * 60).parts
+
+    expected = {*lost.written, *seeded.written}
+    eventually(lambda: State(seeded.stored() >= set(lost.written), "the server loads the blocks"), 90)
+    assert seeded.stored() == expected
+    seeded.stop()
+    seeded.start()
+    assert seeded.stored() == expected

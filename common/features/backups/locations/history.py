@@ -4,7 +4,7 @@ A location that the spec no longer names is outgoing until its successors hold a
 a Job has found it empty.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -25,6 +25,8 @@ class History(Struct, frozen=True, kw_only=True):
     previous: Sequence[BackupLocation]
     schedules: Sequence[SnapshotSchedule]
     now: float
+    siblings: Sequence[SnapshotSchedule] = ()
+    """The cluster's schedules that other resources carry out. Their backups are not former ones."""
     stored: Mapping[str, TimeSpan] = {}
     """By the name of a schedule, the snapshots that were read back from its current destination."""
     unlocated: Mapping[str, TimeSpan] = {}
@@ -42,7 +44,7 @@ class History(Struct, frozen=True, kw_only=True):
 
     def former(self) -> Iterator[FormerLocation]:
         """Yield the locations with backups that the schedules do not name, the most recent first."""
-        current = set(map(self.cluster.digest, self.schedules))
+        current = set(map(self.cluster.digest, self._all_schedules))
         for status in self.previous:
             schedule = schedule_of(status)
             if self.cluster.digest(schedule) in current:
@@ -53,10 +55,13 @@ class History(Struct, frozen=True, kw_only=True):
             if location.status.state == "Outgoing" or not self._is_copy_destination(schedule):
                 yield _with_newer_snapshots(location)
 
+    @property
+    def _all_schedules(self) -> tuple[SnapshotSchedule, ...]:
+        return *self.schedules, *self.siblings
+
     def _is_copy_destination(self, schedule: SnapshotSchedule) -> bool:
         """The spec names such a place, and the retention of the copy applies to it."""
-        copies = (replace(one, destination=one.copy.destination) for one in self.schedules if one.copy is not None)
-        return self.cluster.address(schedule) in map(self.cluster.address, copies)
+        return self.cluster.address(schedule) in map(self.cluster.address, copies_of(self._all_schedules))
 
     def _left(self, status: BackupLocation, name: str) -> BackupLocation | None:
         """Return None for a location without backups, such as a mistyped bucket."""
@@ -69,7 +74,7 @@ class History(Struct, frozen=True, kw_only=True):
 
     def _describe(self, status: BackupLocation, schedule: SnapshotSchedule) -> FormerLocation:
         cluster = self.cluster
-        sharers = tuple(one for one in self.schedules if cluster.address(one) == cluster.address(schedule))
+        sharers = tuple(one for one in self._all_schedules if cluster.address(one) == cluster.address(schedule))
         if sharers:  # the spec has the access that works today, but perhaps not the keys of the earlier backups
             access = sharers[0].destination
             keys = schedule.destination.client_encryption or access.client_encryption
@@ -104,6 +109,11 @@ class History(Struct, frozen=True, kw_only=True):
         if location.replaced_until or is_renamed or not location.successors:
             status = replace(status, state="Former", end_time=timestamp(self.now))
         return replace(location, status=status)
+
+
+def copies_of(schedules: Iterable[SnapshotSchedule]) -> list[SnapshotSchedule]:
+    """Return the schedules that have a second copy, with the destination of that copy."""
+    return [replace(one, destination=one.copy.destination) for one in schedules if one.copy is not None]
 
 
 def _with_newer_snapshots(location: FormerLocation) -> FormerLocation:

@@ -7,12 +7,13 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.control.operator import World
 from common.control.spec.accepted_spec import is_paused
-from common.features.backups.api import BackupLocation, SnapshotSchedule, TimeSpan
+from common.features.backups.api import SnapshotSchedule, TimeSpan
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.locations.history import History
 from common.features.backups.locations.jobs import LOCATIONS_APPLICATION, with_result
 from common.features.backups.locations.recall import with_recalled
 from common.features.backups.locations.records import ClusterName, has_locations, known_locations, schedules_of
+from common.features.backups.locations.server_history import ServerHistory
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observe import JOB_NAME, end_time, find_missing_secrets, observe_job
 from common.features.backups.schedules.observed_copies import CopyPod
@@ -34,13 +35,12 @@ def with_locations[T: SnapshotEntry](
     cluster: ObjectMeta | None = None,
     shards: Sequence[str] = (),
     streams: Mapping[str, TimeSpan] = {},
-    inherited: Sequence[BackupLocation] = (),
+    server: ServerHistory | None = None,
 ) -> ObservedSnapshots[T]:
     """Add the locations of a resource's schedules, and its former ones.
 
-    A snapshot resource gives its `cluster`, and the `shards` under whose names its Jobs report. `streams` has the
-    window of each continuous backup, by the name of its schedule. `inherited` has the locations of a resource that
-    this one replaces.
+    A snapshot resource gives its `cluster`, the `shards` under whose names its Jobs report, and the history of its
+    `server`. `streams` has the window of each continuous backup, by the name of its schedule.
     """
     if not has_locations(resource.kind):
         return snapshots
@@ -51,11 +51,13 @@ def with_locations[T: SnapshotEntry](
     previous = known_locations(resource)
     runs = tuple(_runs(key, world))
     name = ClusterName.of(resource)
+    inherited = server.inherited_by(meta.name) if server else ()
     history = History(
         cluster=name,
         previous=with_recalled((*previous, *inherited), key, name, runs),
         schedules=schedules,
         now=world.now,
+        siblings=[one for one in server.schedules() if one.name != meta.name] if server else (),
         stored={one.name: span for one in schedules if (span := _stored(snapshots, one, shards)) is not None},
         unlocated={**_on_demand(snapshots, previous[0].schedule["name"]), **streams} if previous else {},
         snapshots=snapshots.catalogue,

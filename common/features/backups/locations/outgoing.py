@@ -3,10 +3,10 @@
 Otherwise a mistyped bucket would end all backups.
 """
 
-import msgspec
 from msgspec.structs import replace
 
 from common.features.backups.api import Retention, SnapshotSchedule
+from common.features.backups.locations.records import schedule_as
 from common.features.backups.schedules.observation import SCHEDULE_LABEL
 from common.features.backups.schedules.observed_locations import FormerLocation
 from common.features.backups.workloads.jobs import JobTemplate
@@ -14,7 +14,7 @@ from common.features.backups.workloads.jobs import JobTemplate
 
 def outgoing_schedule[S: SnapshotSchedule](location: FormerLocation, type_: type[S]) -> S:
     """Return the schedule that an outgoing location still runs. It deletes nothing."""
-    schedule = msgspec.convert(location.status.schedule, type_)
+    schedule = schedule_as(location.status, type_)
     is_suspended = schedule.suspend or all(one.suspend for one in location.successors)
     return replace(schedule, suspend=is_suspended, retention=Retention(), copy=None)
 

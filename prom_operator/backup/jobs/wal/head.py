@@ -36,6 +36,11 @@ class Head:
         """The time from the first to the last sample of each future block."""
         return sorted(self._spans.values())
 
+    @property
+    def start(self) -> float:
+        """The time of the first sample; infinite if there is none."""
+        return min((first for first, _ in self._spans.values()), default=float("inf"))
+
     def _select(self, segment: DataFile, start: float) -> DataFile:
         """Return a segment with only complete records. After an error in the WAL, a server would skip the WBL."""
         kept = bytearray()

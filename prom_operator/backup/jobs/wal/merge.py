@@ -20,8 +20,8 @@ REF_GAP = 1 << 24
 """Separates the series IDs of two heads. A log can have samples of series that it no longer declares."""
 
 
-def merge_heads(data: Path, older: Sequence[Path]) -> None:
-    """Move the logs of other directories into a TSDB that already has all of its blocks."""
+def merge_heads(data: Path, older: Sequence[Path], before: float = float("inf")) -> None:
+    """Move the logs of other directories, up to a time, into a TSDB that already has all of its blocks."""
     own = wal_segments(data)
     if not own and not older:
         return
@@ -31,7 +31,7 @@ def merge_heads(data: Path, older: Sequence[Path]) -> None:
     _move_samples(data / WBL, own, 0, before=replay_start(read_blocks(data)))
     for directory in older:
         segments = wal_segments(directory)
-        _move_samples(data / WBL, [*segments, *wbl_segments(directory)], offset)
+        _move_samples(data / WBL, [*segments, *wbl_segments(directory)], offset, before)
         offset = _declare_series(wal, segments, offset)
         remove_path(directory)
     # These come last, because a server forgets the samples of a series when it is declared again.
@@ -56,7 +56,7 @@ def _declare_series(wal: Path, segments: Sequence[Path], offset: int) -> int:
     return offset + highest + REF_GAP
 
 
-def _move_samples(wbl: Path, segments: Sequence[Path], offset: int, before: float = float("inf")) -> None:
+def _move_samples(wbl: Path, segments: Sequence[Path], offset: int, before: float) -> None:
     """Append the records that have samples before a time to a WBL, to which tombstones do not apply."""
     deletions = records.read_deletions(_read(segments))
     for segment in segments:

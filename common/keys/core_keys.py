@@ -17,6 +17,9 @@ WATCHED_NAMESPACES = record(
     "Digests of the watched namespaces, or `*` for all.",
 )
 INVENTORY = record("inventory", [On.RESOURCES], ValueType.JSON, "The objects that an imported resource waits for.")
+BACKUP_LOCATIONS = record(
+    "backup-locations", ["Prometheus"], ValueType.JSON, "The current and former places that hold its backups."
+)
 START_SECONDS = record(
     "start-seconds", [On.RESOURCES], ValueType.NUMBER, "How long a new cluster took to become available."
 )

@@ -169,5 +169,5 @@ lazy from common.workload.restore_from import check_restore_from as check_restor
 # isort: split
 # Supporting types
 lazy from common.features.backups.locations.jobs import AdaptJob as AdaptJob
-lazy from common.features.backups.locations.records import known_locations as known_locations
+lazy from common.features.backups.locations.server_history import ServerHistory as ServerHistory
 lazy from common.features.backups.retention import Timestamped as Timestamped

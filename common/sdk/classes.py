@@ -2,9 +2,8 @@
 
 lazy from common.features.classes.api import class_kind as class_kind
 lazy from common.features.classes.backups.defaults import BackupSupport as BackupSupport
-lazy from common.features.classes.backups.overrides import SeparateSchedules as SeparateSchedules
-lazy from common.features.classes.backups.overrides import separate_schedules as separate_schedules
 lazy from common.features.classes.hook import with_classes as with_classes
+lazy from common.features.classes.observe_schedules import generated_schedules as generated_schedules
 lazy from common.features.classes.reconciler import class_reconciler as class_reconciler
 lazy from common.keys.class_keys import CLASS_GRANT as CLASS_GRANT
 lazy from common.resources.class_merge import value_at_path as value_at_path

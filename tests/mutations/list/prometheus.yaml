@@ -144,3 +144,52 @@
     before: 'elif result is None or result.losses:'
     after: 'elif result is None:'
   caught_by: tests/unit/prom_operator/server/comparison/test_rules.py::test_a_loss_keeps_the_partition
+
+- name: The location of a deleted PrometheusSnapshot is forgotten
+  edits:
+  - file: common/features/backups/locations/observe.py
+    before: 'server.inherited_by(meta.name) if server else ()'
+    after: '()'
+  caught_by: tests/conformance/prom/test_history.py::test_the_backups_of_a_replaced_schedule_are_listed_until_they_have_expired
+
+- name: A schedule expires the backups of a PrometheusSnapshot that is back
+  edits:
+  - file: common/features/backups/locations/history.py
+    before: 'return *self.schedules, *self.siblings'
+    after: 'return tuple(self.schedules)'
+  caught_by: tests/conformance/prom/test_history.py::test_a_remaining_schedule_has_the_location_only_until_the_deleted_one_is_back
+
+- name: A PrometheusSnapshot with a long name has no history
+  edits:
+  - file: common/features/backups/locations/records.py
+    before: 'location.schedule | {"name": "unnamed"}'
+    after: 'location.schedule'
+  caught_by: tests/conformance/prom/test_history.py::test_the_backups_of_a_replaced_schedule_are_listed_until_they_have_expired
+
+- name: A suspended PrometheusSnapshot replaces the required schedule
+  edits:
+  - file: common/features/classes/observe_schedules.py
+    before: 'if generated != of_class and not _protects(generated, cluster, world):'
+    after: 'if False:'
+  caught_by: tests/conformance/classes/test_data_loss_gate.py::test_an_own_resource_replaces_the_required_schedule_only_while_it_runs
+
+- name: The required schedule of a Prometheus stays suspended
+  edits:
+  - file: common/features/classes/observe_schedules.py
+    before: '{"suspend": False} | fields'
+    after: 'fields'
+  caught_by: tests/conformance/classes/test_data_loss_gate.py::test_the_required_schedule_is_resumed_when_someone_suspends_it
+
+- name: A backfill drops the restored samples in the head
+  edits:
+  - file: prom_operator/restore/jobs/restore.py
+    before: 'if request.head_of is not None:'
+    after: 'if False:'
+  caught_by: tests/unit/prom_operator/restore/jobs/test_backfill.py::test_the_blocks_get_the_samples_that_the_running_server_would_discard
+
+- name: A backfill that fails halfway drops a part of the head
+  edits:
+  - file: prom_operator/restore/jobs/backfill.py
+    before: 'if min(block.max_time, end) > head_start]'
+    after: 'if False]'
+  caught_by: tests/unit/prom_operator/restore/jobs/test_backfill.py::test_an_attempt_that_fails_halfway_replaces_only_the_oldest_part_of_the_head

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 import msgspec
 from msgspec import Struct
@@ -10,7 +10,7 @@ from msgspec.structs import asdict, replace
 
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
-from common.features.backups.locations.records import has_locations, location_secrets
+from common.features.backups.locations.records import location_secrets
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import json_digest
@@ -106,14 +106,6 @@ def recorded_grant(cluster: CustomResource) -> Grant | None:
     return replace(grant, used_before_owners=grant.secret_names if used is None else used)
 
 
-def without_unused(grant: Grant, cluster: CustomResource, runs: Iterable[CustomResource]) -> Grant:
-    """Drop the earlier destinations of a Prometheus in which none of its snapshot resources has backups."""
-    if has_locations(cluster.kind) or not grant.earlier:
-        return grant
-    remembered = location_secrets(runs)
-    return replace(grant, earlier=tuple(one for one in grant.earlier if grant.credentials_secret(one) in remembered))
-
-
 def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:
     """Return what a cluster records when it takes a revision with this access."""
     previous = recorded_grant(cluster)
@@ -127,6 +119,8 @@ def _still_in_use(
 ) -> tuple[ClassDestination, ...]:
     others = {grant.credentials_secret(place): place for place in places}
     earlier = [name for name in others if name not in grant.secret_names]
-    remembered = location_secrets([cluster]) if has_locations(cluster.kind) else earlier  # see `without_unused`
+    remembered = location_secrets(cluster)
+    if remembered is None:
+        return tuple(others[name] for name in earlier)
     in_use = (name for name in earlier if name in remembered or name.encode() in accepted_json(cluster))
     return tuple(others[name] for name in in_use)

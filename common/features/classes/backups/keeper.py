@@ -16,7 +16,7 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
-from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
+from common.features.classes.backups.grant import Grant, recorded_grant
 from common.features.classes.backups.owner import FOLDER_TAKEN, Decision
 from common.kube.client import Client
 from common.kube.errors import Conflict
@@ -64,8 +64,6 @@ class BackupAccessKeeper(Upkeep):
         if grant is None:
             self.forget(key)
             return None
-        runs = (run for store in self._world.custom.values() for run in store.of((key.namespace, key.name)))
-        grant = without_unused(grant, resource, runs)
         access = self._known.setdefault(key, _Access())
         decision = self._decision(resource)
         inputs = (self._inputs(resource, grant), decision)

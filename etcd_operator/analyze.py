@@ -36,6 +36,7 @@ from etcd_operator.rehearsal.rules import report_damaged_copy
 from etcd_operator.restore import new_cluster, staging
 from etcd_operator.restore.lineage import record_history
 from etcd_operator.restore.progress import prompt_stop_steps, without_retained_restore
+from etcd_operator.restore.refresh import report_refresh
 from etcd_operator.restore.restored_pods import label_restored_pods
 from etcd_operator.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.restore.stages import await_safety_snapshot, clean_up_old_data, restore
@@ -264,7 +265,7 @@ class Etcd(Application):
 
     @override
     def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
-        return report.findings(self.observed, health)
+        return (*report.findings(self.observed, health), report_refresh(self.observed, outcome))
 
     @cached_property
     def _release(self) -> TargetRelease:

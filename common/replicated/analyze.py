@@ -27,6 +27,7 @@ from common.replicated import (
     operations,
     origin,
     recovery,
+    refresh,
     rollout,
     scaling,
     status,
@@ -193,6 +194,12 @@ class Replicated(Application):
         if outcome.rejection is not None:
             raise outcome.rejection  # even during a pause, because the application's hooks rely on a valid spec
         return status.health(self.app, replace(self._unvalidated, gate=outcome.gate), outcome)
+
+    @override
+    def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
+        observed = self._unvalidated
+        if creation.is_decided(observed):
+            yield refresh.advance(self.app, observed, outcome, is_serving=operations.is_serving(self.app, observed))
 
     @override
     def missing_pvcs(self) -> Sequence[str]:

@@ -10,7 +10,7 @@ from common.control.plan import Plan, Reason, Step, apply_all
 from common.control.reporting.operation_status import is_reported_running
 from common.features.volumes.moves import missing_class
 from common.operations import repair
-from common.replicated import objects, origin, recovery
+from common.replicated import objects, origin, recovery, refresh
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
     BOOTSTRAP,
@@ -45,7 +45,9 @@ def prepare(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | 
         return wait("Creating", "Creating the certificates and the state")
     if BOOTSTRAP not in observed.state:
         return _choose_start(observed, is_running=is_running)
-    return recovery.restore(app, observed) if observed.state[BOOTSTRAP] and observed.workload is None else None
+    if observed.state[BOOTSTRAP] and observed.workload is None:
+        return recovery.restore(app, observed)
+    return refresh.replace_data(app, observed)
 
 
 def _choose_start(observed: ClusterObservation, *, is_running: bool) -> Plan:

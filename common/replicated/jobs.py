@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import fcntl
 import inspect
 import os
 import re
@@ -34,21 +33,21 @@ from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.programs.lifecycle import harmful_expiry
 from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from common.features.backups.workloads.jobs import SECRETS_DIRECTORY
-from common.replicated import job_context
+from common.replicated import job_context, refresh_volume
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import DATA_DIRECTORY, Backups, ClusterContext, Connection, ReplicatedApplication
 from common.replicated.observation import JobResult
 from common.replicated.volumes import restored_bytes
 from common.resources.decode import decode_spec
 from common.storage.backends import open_storage
-from common.storage.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
-from common.storage.runtime.volume_errors import translate_volume_errors
+from common.storage.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Failure
 from common.storage.transfer.storage import Storage
 from common.text import format_names, timestamp
 
 STARTUP_TIMEOUT_SECONDS = 60.0
 VOLUME_NOT_EMPTY = "VolumeNotEmpty"
 _RESULT_FILE = "restored.json"
+_INCOMPLETE = "restoring"
 Load = Callable[[Iterator[bytes], Path], None]
 _POD_SUFFIX = "[bcdfghjklmnpqrstvwxz2456789]{5}"
 """What Kubernetes appends to a generated name."""
@@ -61,6 +60,7 @@ def programs(app: ReplicatedApplication, backups: Backups) -> dict[str, Callable
     return {
         "snapshot": partial(_snapshot_program, app, backups),
         "restore": partial(_restore_program, app, backups),
+        "refresh": partial(_refresh_program, app),
         listing.PROGRAM: lambda argv: list_program.run_list_program(list_program.list_parser(name), argv, _list),
         report.PROGRAM: partial(backups_program.run_backups_program, name, backup_format(backups)),
     }
@@ -167,8 +167,30 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
     parser.add_argument("--data", type=Path, default=DATA_DIRECTORY, help="directory to create")
     parser.add_argument("--no-hold", action="store_true", help="do not protect the snapshot from retention")
     parser.add_argument("--max-volume-bytes", type=int, default=0, metavar="BYTES", help="how far the volume can grow")
+    parser.add_argument("--refresh", default="", metavar="ID", help="restore beside the data, for a later swap")
     options = _parse(parser, arguments)
-    work = partial(_restore, options, _owner(options), partial(_load, app, backups.load))
+    load = partial(_load, app, backups.load)
+    if options.refresh:
+        stage = partial(_stage, options, _owner(options), load)
+        return entrypoint.run_restore_job(stage, _PERMANENT | {VOLUME_TOO_SMALL}, options.termination_log)
+    work = partial(_restore, options, _owner(options), load)
+    return entrypoint.run_restore_job(work, _PERMANENT, options.termination_log)
+
+
+def _refresh_program(app: ReplicatedApplication, arguments: Sequence[str]) -> int:
+    steps = {"swap": refresh_volume.swap, "discard": refresh_volume.discard}
+    parser = argparse.ArgumentParser(prog=f"{app.operator_name} refresh")
+    parser.add_argument("step", choices=steps, help="what to do with the data that `restore --refresh` has written")
+    parser.add_argument("--id", required=True, help="ID of the refresh")
+    parser.add_argument("--data", type=Path, default=DATA_DIRECTORY, help="directory with the member's data")
+    entrypoint.add_termination_log_option(parser)
+    options = parser.parse_args(arguments)
+
+    def work() -> JobResult:
+        with refresh_volume.locked(options.data):
+            steps[options.step](options.data, options.id)
+        return JobResult()
+
     return entrypoint.run_restore_job(work, _PERMANENT, options.termination_log)
 
 
@@ -193,8 +215,7 @@ def _removable(backups: Backups, storage: Storage, prefix: str) -> Iterator[prun
 
 def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult:
     """Fill the data directory, or report the restore that has filled it. Raises Failure."""
-    with translate_volume_errors(options.data), options.data.with_name("restore.lock").open("a") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # the pod of a deleted resource's Job may still be writing
+    with refresh_volume.locked(options.data):
         if options.data.exists():
             return _earlier_result(options.data)
         storage = open_storage(entrypoint.bucket_config_from(options))
@@ -206,6 +227,20 @@ def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult
             return JobResult(volume_bytes=size)
         _fill(options.data, verification.checked_contents(storage, snapshot.key), load, result)
     hand_over_prefix(storage, options.prefix, owner)
+    return result
+
+
+def _stage(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult:
+    """Restore a snapshot beside the data of a running member, and write nothing to its storage. Raises Failure."""
+    with refresh_volume.locked(options.data):
+        staged = refresh_volume.prepare_staging(options.data, options.refresh)
+        if staged.exists():
+            return _earlier_result(staged)
+        shutil.rmtree(staged.with_name(_INCOMPLETE), ignore_errors=True)
+        storage = open_storage(entrypoint.bucket_config_from(options))
+        snapshot, result = _select(storage, options, owner)
+        refresh_volume.require_room(options.data, snapshot.size or 0)
+        _fill(staged, verification.checked_contents(storage, snapshot.key), load, result)
     return result
 
 
@@ -269,7 +304,7 @@ def _load_verified(chunks: Iterator[bytes], directory: Path, load: Load) -> None
 
 def _fill(data: Path, chunks: Iterator[bytes], load: Load, result: JobResult) -> None:
     """The directory appears only when it is complete, verified and on disk."""
-    staging = data.with_name("restoring")
+    staging = data.with_name(_INCOMPLETE)
     shutil.rmtree(staging, ignore_errors=True)
     staging.mkdir()
     try:

@@ -106,6 +106,7 @@ class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct,
     restore: ObservedJob[JobResult] | None = None
     restore_uid: str = ""
     _search: BackupSearch = BackupSearch()
+    _refresh_jobs: Mapping[str, ObservedJob[JobResult]] = {}
     _resizes: Resizes = Resizes()
     _client_service: ServiceState = ServiceState.MISSING
     fixed_classes: frozenset[str] = frozenset()
@@ -168,14 +169,15 @@ class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct,
 
 
 class RecordState(PredictedCall, frozen=True):
-    """Change keys of the state ConfigMap, unless it has changed since it was observed."""
+    """Change keys of the state ConfigMap, unless it has changed since it was observed. None removes a key."""
 
-    values: Mapping[str, str]
+    values: Mapping[str, str | None]
     resource_version: str
 
     def predict(self, cluster: SimulatedCluster[ClusterObservation]) -> None:
         """The state has the values."""
-        cluster.update(state={**cluster.observed.state, **self.values})
+        state = {**cluster.observed.state, **self.values}
+        cluster.update(state={key: value for key, value in state.items() if value is not None})
 
 
 class AdoptState(PredictedCall, frozen=True):
@@ -207,6 +209,11 @@ def when_admitted[SpecT: ClusterSpec, FactsT](
 def backup_search(observed: ClusterObservation) -> BackupSearch:
     """Return the search for earlier backups, whose types are not part of the SDK."""
     return observed._search
+
+
+def refresh_jobs(observed: ClusterObservation) -> Mapping[str, ObservedJob[JobResult]]:
+    """Return the Jobs of a clone's refresh by their UIDs."""
+    return observed._refresh_jobs
 
 
 def resizes_of(observed: ClusterObservation) -> Resizes:

@@ -23,6 +23,7 @@ from common.features.backups.recovery.observe import observe_search, schedule_lo
 from common.features.backups.schedules import observe as snapshots
 from common.features.backups.schedules.observation import SnapshotOutcome
 from common.features.backups.schedules.observed_copies import CopyPod
+from common.features.backups.workloads.jobs import job_name
 from common.features.certificates.observe import observe_managed
 from common.features.certificates.publication import is_unpublished
 from common.features.certificates.secret_keys import STANDARD_KEYS
@@ -94,7 +95,9 @@ def observe_objects(
         raise Refused("NameTaken", message, 30.0)
     secrets = [name for schedule in resource.spec.snapshots for name in schedule.destination.secret_names]
     jobs = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
-    restores = [(job, pods) for job, pods in jobs if not has_previous_owner(job.metadata, own)]
+    own_jobs = [(job, pods) for job, pods in jobs if not has_previous_owner(job.metadata, own)]
+    first_restore = job_name(key.name, "restore")
+    restores = [(job, pods) for job, pods in own_jobs if job.metadata.name == first_restore]
     return ClusterObservation(
         resource=resource,
         now=world.now,
@@ -109,6 +112,11 @@ def observe_objects(
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
         restore=next((snapshots.observe_job(job, pods, JobResult) for job, pods in restores), None),
         restore_uid=next((job.metadata.uid for job, _ in restores), ""),
+        _refresh_jobs={
+            job.metadata.uid: snapshots.observe_job(job, pods, JobResult)
+            for job, pods in own_jobs
+            if job.metadata.name != first_restore
+        },
         state_metadata=None if state is None else state.metadata,
         extra_objects=tuple(
             (kind, found.metadata)

@@ -11,7 +11,7 @@ from common.features.backups.schedules.operations import snapshot_operations
 from common.features.hibernation import operations
 from common.features.resize.rules import resize_operation
 from common.operations.gate import Gate
-from common.replicated import certificates, creation, moves, rollout, scaling
+from common.replicated import certificates, creation, moves, refresh, rollout, scaling
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, client_service_state, resizes_of
 
@@ -61,6 +61,7 @@ def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
         creation.operation(observed, serving=serving),
         operations.resume_operation(observed.operations.hibernation, serving=serving),
         *snapshot_operations(observed.snapshots.runs, observed.snapshot_requests, observed.now),
+        refresh.started_operation(observed),
         _hibernation(observed),
     )
     return Gate.of(found, paused=observed.spec.paused, window=observed.operations.window)
@@ -89,7 +90,9 @@ def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gat
     if BOOTSTRAP not in observed.state:  # the application's container may depend on the state
         return gate.including(*own)
     repair = moves.replace_unbound_pvc(app, observed) or rollout.replace_stuck_pod(app, observed)
-    gate = gate.including(REPAIR if repair else None, *own, scaling.operation(app, observed))
+    gate = gate.including(
+        REPAIR if repair else None, refresh.requested_operation(observed), *own, scaling.operation(app, observed)
+    )
     move = moves.operation(app, observed)
     return gate.including(
         resize_operation(resizes_of(observed)),

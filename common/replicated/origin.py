@@ -14,6 +14,7 @@ from common.keys import core_keys
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, Member
+from common.replicated.refresh_record import is_replacing
 from common.workload.manifests import decode_or_none
 
 KEY = "TRIAD_ORIGIN"
@@ -55,7 +56,7 @@ def data_id(observed: ClusterObservation) -> str:
 def state_annotations(observed: ClusterObservation) -> dict[str, str]:
     """Return what the state ConfigMap says about the data."""
     annotations = {DATA_ID: data_id(observed)}
-    if _was_replicated(observed) or all(map(has_data, observed.members)):
+    if (_was_replicated(observed) or all(map(has_data, observed.members))) and not is_replacing(observed):
         annotations[REPLICATED_DATA_ID] = annotations[DATA_ID]
     return annotations
 

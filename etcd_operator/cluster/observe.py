@@ -58,6 +58,7 @@ from etcd_operator.membership.observe_leaderless import with_leaderless_members
 from etcd_operator.restore.observation import RestoreObservation
 from etcd_operator.restore.observe import observe_restores, observe_survivors, restore_destinations
 from etcd_operator.restore.observe_restored_pods import with_restored_pods
+from etcd_operator.restore.refresh import with_refresh
 from etcd_operator.rollout.observe_resize import with_resizes
 from etcd_operator.standby.observe import observe_followers
 from etcd_operator.stream.observe import observe_streams, reported_windows
@@ -259,6 +260,7 @@ async def _build_observation(
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
     observed = replace(observed, members=to_members(report))
+    observed = with_refresh(observed)
     observed = await with_source(observed, report, running, to_members, world, lookup)
     observed = replace(observed, source_workload=await observe_source_workload(observed, lookup))
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""

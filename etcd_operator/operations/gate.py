@@ -17,7 +17,7 @@ from etcd_operator.keys.observation import key_restore_operation
 from etcd_operator.membership.member_changes import started_changes
 from etcd_operator.restore.checks import restore_obstacle, safety_attempt, unfinished_requests
 from etcd_operator.restore.first_data import awaits_restore, lineage_decides
-from etcd_operator.restore.observation import RESTORE_FROM_FIELD
+from etcd_operator.restore.observation import REFRESH, REFRESH_FIELD, RESTORE_FROM_FIELD
 from etcd_operator.standby.observation import STANDBY_FIELD
 
 CREATE = Operation(OperationType.CREATE, "the first start of the members", started=True)
@@ -167,6 +167,8 @@ def _recovery(observed: Observation) -> Operation | None:
 def _describe_restore(observed: Observation, id_: str, asked_by: str) -> str:
     if asked_by == STANDBY_FIELD:
         return "the promotion of the standby"
+    if asked_by == REFRESH_FIELD:
+        return REFRESH
     return next((request.description for request in observed.restores.requests if request.id == id_), "the restore")
 
 

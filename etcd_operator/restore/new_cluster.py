@@ -85,7 +85,7 @@ def provide_first_data(observed: Observation) -> Plan | None:
         history = replace(history, serial=history.serial + 1, notice=PromotionNotice(id=id_, branch=branch))
         reason = Reason("Verifying", "This standby was promoted before, which its primary's backup does not show yet")
         return save_recovery_state(observed, replace(observed.recovery_state, history=history), reason)
-    source = replace(_newest_source(observed), bump=requested.bump_revision)
+    source = replace(newest_source(observed.backup_search), bump=requested.bump_revision)
     # Another decision needs another Job.
     return _select(observed, make_restore_id(id_, destination_digest(source.destination), source.backups_of), source)
 
@@ -113,9 +113,8 @@ def _unrecorded_promotion(search: BackupSearch) -> Branch | None:
     return None if last in followed.branches else last
 
 
-def _newest_source(observed: Observation) -> RestoreSource:
-    """The cluster may have been lost before its newest timeline got a snapshot, so the restore is best effort."""
-    search = observed.backup_search
+def newest_source(search: BackupSearch) -> RestoreSource:
+    """Return what a search has selected. Its newest timeline may have no snapshot yet, so that is best effort."""
     found = search.newest
     assert found is not None  # noqa: S101 - the decision is to restore
     streamed = bool(found.backup.timeline)

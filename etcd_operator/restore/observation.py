@@ -28,8 +28,11 @@ SnapshotLocation = tuple[Destination, str]
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
 """The `asked_by` value of a new cluster's initial restore."""
+REFRESH_FIELD = "spec.restoreFrom.schedule"
+"""That of the refresh of a clone."""
 SKIP_SAFETY_SNAPSHOT = user_keys.SKIP_SAFETY_SNAPSHOT
 """An annotation, because it must take effect on an EtcdRestore that is already waiting, in either API group."""
+REFRESH = "the scheduled refresh"
 RESTORING_MEMBERS = "the members of a restore"
 _ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "beforeRevision", "bumpRevision"})
 """The fields of release 0.1.0. A later one is part of a restore's ID only if it is set."""
@@ -90,9 +93,14 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """The IDs of the selection Jobs that it no longer waits for."""
 
     @property
+    def is_refresh(self) -> bool:
+        """Whether the schedule of a clone requests it."""
+        return self.asked_by == REFRESH_FIELD
+
+    @property
     def description(self) -> str:
         """What to call it among the cluster's operations."""
-        return f"restore {self.resource_name}"
+        return REFRESH if self.is_refresh else f"restore {self.resource_name}"
 
 
 class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
@@ -252,8 +260,9 @@ def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource
 
 
 def restore_from_id(uid: str, requested: RestoreFrom) -> str:
-    """Return the restore ID for `spec.restoreFrom`. Changing the field changes the ID."""
+    """Return the restore ID for `spec.restoreFrom`. Changing the field, apart from a schedule, changes the ID."""
     fields = {name: value for name, value in msgspec.to_builtins(requested).items() if value or name in _ALWAYS_IN_ID}
+    fields = {name: value for name, value in fields.items() if name not in ("schedule", "timeZone")}
     if requested.destination is not None:
         fields["destination"] = requested.destination.digest_fields()
     return make_restore_id(uid, msgspec.json.encode(fields).decode())

@@ -71,6 +71,8 @@ class Staging(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=T
     """The pods whose Jobs are awaited."""
     volumes: tuple[str, ...] = ()
     """The pods whose volumes may have staged data."""
+    problem: str = ""
+    """Why the attempt was given up."""
 
 
 class ActiveRebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.sdk import Event, Plan
 from etcd_operator.restore.arguments import DEFAULT_REVISION_BUMP
+from etcd_operator.restore.observation import REFRESH_FIELD
 from etcd_operator.restore.recovery import FinishedRecovery, RecoveryState, describe_data
 from etcd_operator.restore.safety import undo_advice
 
@@ -24,7 +25,9 @@ def describe_recovery(done: FinishedRecovery) -> str:
         message += f" ({done.snapshot_time})"
     if done.after != done.snapshot:
         message += f"; the cluster continues from revision {done.after}"
-    if done.timeline and done.before < done.snapshot:
+    if done.asked_by == REFRESH_FIELD:  # the revisions of two clusters cannot be compared
+        message += "; its own writes are discarded"
+    elif done.timeline and done.before < done.snapshot:
         message += "; later writes are not restored"
     elif done.before:
         lost = max(0, done.before - (done.snapshot or done.after))

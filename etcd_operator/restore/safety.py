@@ -39,6 +39,8 @@ def safety_snapshot(
     name, run = safety_attempt(observed, request)
     if run is not None and run.taken is not None and run.outcome is not None:
         return SafetySnapshot(bucket=run.outcome.bucket, key=run.taken.key, revision=run.taken.revision)
+    if request.is_refresh:
+        return SafetySnapshot(skipped="a refresh discards the data on purpose")
     if request.skip_safety_snapshot:
         return SafetySnapshot(skipped=f"the restore has the annotation {SKIP_SAFETY_SNAPSHOT}")
     if _quorum_cannot_return(observed):

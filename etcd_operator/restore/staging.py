@@ -1,6 +1,7 @@
 """Restores the snapshot next to each member's data while the members still serve, which shortens the outage.
 
-Staging is optional: whatever goes wrong with it, the pods restore the snapshot themselves after they have stopped.
+Whatever goes wrong with it, the pods restore the snapshot themselves after they have stopped. Only a refresh does not
+go on without it.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from etcd_operator.restore.checks import unfinished_requests
 from etcd_operator.restore.cleanup import run_cleanup_jobs
 from etcd_operator.restore.containers import has_exclusive_volumes
 from etcd_operator.restore.objects import ensure_job, member_image, staging_job, unstaging_job
-from etcd_operator.restore.observation import make_restore_id
+from etcd_operator.restore.observation import REFRESH_FIELD, make_restore_id
 from etcd_operator.restore.recovery import ActiveRestore, Staging
 from etcd_operator.workload.names import peer_url
 
@@ -40,11 +41,15 @@ def stage(observed: Observation, active: ActiveRestore, source: Destination, *, 
             id=active.id, digest=_digest(observed, active), since=observed.now, pending=pods, volumes=pods
         )
         return _save(observed, started, _progress(started))
-    if staging.id != active.id or not staging.pending:
+    is_required = active.asked_by == REFRESH_FIELD and not is_staged(observed, active)
+    if staging.id != active.id or not (staging.pending or is_required):
         return None
     if problem := _obstacle(observed, active) or _failure(observed, active, staging):
-        message = f"The members will restore the snapshot after they have stopped, because {problem}"
-        return _save(observed, replace(staging, digest="", pending=()), message)
+        outcome = (
+            "The refresh is put off" if is_required else "The members will restore the snapshot after they have stopped"
+        )
+        message = f"{outcome}, because {problem}"
+        return _save(observed, replace(staging, digest="", pending=(), problem=problem), message)
     runs = {pod: observed.restores.run(staging.id, "stage", pod) for pod in staging.pending}
     pending = tuple(pod for pod, run in runs.items() if run is None or not run.succeeded)
     if pending != staging.pending:
@@ -60,6 +65,17 @@ def is_staged(observed: Observation, active: ActiveRestore) -> bool:
     """Whether every member's volume has exactly the data that this restore starts it from."""
     staging = observed.recovery_state.staging
     return staging is not None and not staging.pending and staging.digest == _digest(observed, active)
+
+
+def can_stage(observed: Observation) -> bool:
+    """Whether a Job can share the volumes with the members."""
+    return not (observed.ephemeral or has_exclusive_volumes(observed))
+
+
+def has_given_up(observed: Observation, id_: str) -> bool:
+    """Whether the attempt of this restore has failed."""
+    staging = observed.recovery_state.staging
+    return staging is not None and staging.id == id_ and not staging.digest
 
 
 def stop_obsolete_staging(observed: Observation) -> Plan | None:
@@ -110,7 +126,7 @@ def _obsolete_job_deletions(observed: Observation) -> Iterator[Step]:
 
 def _obstacle(observed: Observation, active: ActiveRestore) -> str:
     """A member that is down needs the other rules more than a short outage, and a Job runs only next to its pod."""
-    if observed.ephemeral or has_exclusive_volumes(observed):
+    if not can_stage(observed):
         return "no Job can share their volumes"
     serving = {pod.name for pod in observed.pods if pod.ready and observed.pvc_of(pod.name) is not None}
     if not observed.has_quorum or not serving.issuperset(active.members):

@@ -47,7 +47,7 @@ def phase(module):
 def must_be_pure(module):
     package, *parts = module.split(".")
     if module.startswith("common.replicated."):
-        return parts[1] not in {"jobs", "observe", "operator", "runs", "rehearsal"}
+        return parts[1] not in {"jobs", "refresh_volume", "observe", "operator", "runs", "rehearsal"}
     if module.startswith("common.features.volumes."):
         return parts[2] not in {"observe", "default_class"}
     return package != "common" and bool(parts) and phase(module) in ("api", "pure")

@@ -26,10 +26,10 @@ from common.features.resize.observation import RECORD, Resizes
 from common.kube.objects import ObjectMeta
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
-from common.replicated import objects, origin, volume_record
+from common.replicated import objects, origin, refresh_record, volume_record
 from common.replicated.analyze import analyze
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, Workload, resizes_of
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, Workload, backup_search, resizes_of
 from common.replicated.operations import derive_gate
 from common.text import timestamp
 from common.workload.pvc import ObservedPVC
@@ -190,6 +190,10 @@ def _at_start(app: ReplicatedApplication, observed: ClusterObservation, updated:
         observed,
         members=tuple(members),
         state_version=observed.state_version or "new",
+        # No edit causes a refresh, and the core reports it.
+        state={key: value for key, value in observed.state.items() if key != refresh_record.KEY},
+        _search=replace(backup_search(observed), refresh=None),
+        _refresh_jobs={},
         _resizes=Resizes(),
         _client_service=ServiceState.OPEN,
     )

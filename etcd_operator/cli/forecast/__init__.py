@@ -190,7 +190,7 @@ def _interruption(observed: Observation, report: reported.Report) -> Forecast | 
     if (waiting := await_garbage_collection(observed)) is not None:
         return Forecast(blocked=waiting.reasons[0], unknown=("It is not known yet which PVCs the deletion leaves.",))
     recovering = observed.recovery_state.in_progress and not awaits_restore(observed)
-    if recovering or observed.restores.requests:
+    if recovering or any(not request.is_refresh for request in observed.restores.requests):
         return Forecast(unknown=("A restore or rebuild is pending or in progress. Plan again when it has finished.",))
     if not (report.has_condition("QuorumLost") or report.has_condition("DataLost")) or observed.has_quorum:
         return None
@@ -207,6 +207,9 @@ def _without_waits(observed: Observation) -> Observation:
     """Skip the waits for snapshots, cert-manager's first certificates, and the selection of a new cluster's data."""
     finished = replace(observed.snapshots, runs=tuple(run for run in observed.snapshots.runs if not run.running))
     observed = replace(observed, snapshots=finished, snapshot_requests=(), legacy_backups=())
+    requests = tuple(request for request in observed.restores.requests if not request.is_refresh)
+    search = replace(observed.backup_search, refresh=None)  # no edit causes a refresh, and the core reports it
+    observed = replace(observed, restores=replace(observed.restores, requests=requests), backup_search=search)
     if observed.stateful_set is None or observed.tls.config.stage == "Issuing":
         observed = replace(observed, tls=replace(observed.tls, pending=()))
     if not awaits_restore(observed):

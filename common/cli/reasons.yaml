@@ -42,6 +42,7 @@
     EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
       destinations of its schedules have been read, and while a new cluster waits for your choice.
     RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom`, and not recover the cluster's backups.
+    Refreshed: Whether a clone with `restoreFrom.schedule` gets the data of its source on time. It is `Unknown` during a refresh.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain {cluster}`.
@@ -236,8 +237,12 @@
       See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
     StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that.
+    AsScheduled: The clone is up to date with its schedule. The message says when its data is next replaced.
+    Refreshing: The data of the clone is being replaced with the newest backup of its source.
+    RefreshFailed: The clone cannot get the data of its source, and keeps serving its own. | Correct the cause in the message.
+      The operator retries by itself.
     RequestNotUsed: A running cluster got a source, a predecessor or an empty start in `restoreFrom`, which a loss would
-      carry out instead of a recovery. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.
+      carry out instead of a recovery. A schedule does not refresh such a cluster. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.
 - title: Recovery objectives
   text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.
   entries:

@@ -38,8 +38,10 @@ lazy from common.features.backups.recovery.observe import copy_location as copy_
 lazy from common.features.backups.recovery.observe import observe_search as observe_search
 lazy from common.features.backups.recovery.observe import schedule_locations as schedule_locations
 lazy from common.features.backups.recovery.refresh import plan_refresh as plan_refresh
+lazy from common.features.backups.recovery.refresh import postpone_refresh as postpone_refresh
 lazy from common.features.backups.recovery.refresh import refresh_failed as refresh_failed
 lazy from common.features.backups.recovery.refresh import refreshing as refreshing
+lazy from common.features.backups.recovery.refresh import selected_refresh as selected_refresh
 lazy from common.features.backups.recovery.restore_from import RestoreFields as RestoreFields
 lazy from common.features.backups.recovery.rules import await_choice as await_choice
 lazy from common.features.backups.recovery.rules import await_search as await_search

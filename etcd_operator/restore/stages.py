@@ -41,6 +41,7 @@ from etcd_operator.restore.objects import (
     selection_steps,
 )
 from etcd_operator.restore.observation import (
+    REFRESH_FIELD,
     RESTORE_FROM_FIELD,
     RestoreRequest,
     RestoreSource,
@@ -109,6 +110,8 @@ def _next_request(observed: Observation) -> _Verified | None:
     request = next(iter(unfinished_requests(observed)), None)
     if request is None or observed.record is None or observed.recovery_state.restoring is not None:
         return None
+    if request.is_refresh and request.obstacle:
+        return None
     if rebuild_is_running(observed) or awaits_restore(observed) or stop_obstacle(observed, request):
         return None
     run = observed.restores.run(request.id, "choose")
@@ -134,7 +137,12 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     safety = safety_snapshot(observed, request, request.source.destination)
     if isinstance(safety, Plan) and safety_snapshot_is_blocked(safety):
         return None
-    active = _planned_restore(observed, request, request.source, verified.selected)
+    selected = verified.selected
+    if request.is_refresh and (decided := request.source.ancestry) is not None:
+        # No snapshot runs when the members stop, so every later one has the new data.
+        ancestry = replace((selected.ancestry or decided).after(decided), time=timestamp(observed.now))
+        selected = replace(selected, ancestry=ancestry)
+    active = _planned_restore(observed, request, request.source, selected)
     # The safety snapshot comes last, because it lacks the writes that follow it.
     may_stage = safety_attempt(observed, request)[1] is None
     if (staging := stage(observed, active, request.source.destination, may_start=may_stage)) is not None:
@@ -301,7 +309,8 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         finished=state.with_finished(done),
     )
     plan = save_recovery_state(observed, ended, Reason(ended.phase or "Restored", describe_recovery(done)))
-    return plan if is_initial and not done.warning else with_loss_event(plan, done)
+    is_expected = is_initial or active.asked_by == REFRESH_FIELD
+    return plan if is_expected and not done.warning else with_loss_event(plan, done)
 
 
 def clean_up_old_data(observed: Observation) -> Plan | None:
@@ -310,7 +319,9 @@ def clean_up_old_data(observed: Observation) -> Plan | None:
     Each member needs a Job on its own node, because only a pod that mounts the volume can delete from it.
     """
     left = observed.recovery_state.leftovers
-    unsettled = any(p.outdated or not p.ready for p in observed.pods)
+    # A restart may wait for a maintenance window, but a refresh must not.
+    awaits_restart = not any(request.is_refresh for request in observed.restores.requests)
+    unsettled = any((p.outdated and awaits_restart) or not p.ready for p in observed.pods)
     if not left or cleans_up_at_start(observed, observed.recovery_state) or unsettled:
         return None
     runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}

@@ -19,6 +19,7 @@ from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.locations import with_location_effects
 from common.cli.preview.new_pods import with_pod_admission
 from common.cli.preview.protection import assume_protection
+from common.cli.preview.refresh import with_refresh_effects
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
 from common.cli.preview.result import ResultRejected
 from common.cli.preview.users import revocations, without_login
@@ -97,6 +98,7 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
     forecast = await with_location_effects(forecast, edit)
+    forecast = with_refresh_effects(forecast, edit)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.

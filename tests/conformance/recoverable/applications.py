@@ -256,13 +256,18 @@ class StrictCache(RealJobs, Cache):
             values = yield from self.await_values(lambda: (member := self._snapshot_source(pod)) and member.volume.data)
 
         def load(chunks, directory):
-            pod.volume.data = loaded(b"".join(chunks))
+            (directory / "values").write_bytes(b"".join(chunks))
 
         backups = with_fields(self.app.backups, take=lambda _: iter([dumped(values)]), load=load)
         main = programs(self.app, backups)[program]
-        if program != "restore":
+        if program not in ("restore", "refresh"):
             return self.run_program(pod, main)
         (pvc,) = self.pvcs_of(pod)
         directory = self.folder / pvc["metadata"]["uid"]
         directory.mkdir(exist_ok=True)
-        return self.run_program(pod, main, f"--data={directory / 'data'}")
+        values_file = directory / "data" / "values"
+        before = values_file.stat().st_ino if values_file.exists() else None
+        result = self.run_program(pod, main, f"--data={directory / 'data'}")
+        if values_file.exists() and values_file.stat().st_ino != before:
+            pod.volume.data = loaded(values_file.read_bytes())
+        return result

@@ -403,3 +403,17 @@
     before: existing | dict(scheduled.pending())
     after: existing
   caught_by: tests/unit/prom_operator/backup/test_class_schedules.py::test_a_new_server_searches_the_destination_before_its_schedule_exists
+
+- name: A refresh replaces data that did not begin as the clone
+  edits:
+  - file: common/features/backups/recovery/refresh.py
+    before: ancestry is None or not request.has_started(ancestry)
+    after: ancestry is None
+  caught_by: tests/unit/common/features/backups/recovery/test_refresh.py::test_only_data_that_began_as_this_clone_is_replaced
+
+- name: A refresh restores what an earlier one has selected
+  edits:
+  - file: common/features/backups/recovery/refresh.py
+    before: was_postponed or 0 < job.ended < due
+    after: was_postponed
+  caught_by: tests/unit/common/features/backups/recovery/test_refresh.py::test_the_result_of_an_earlier_refresh_is_not_used

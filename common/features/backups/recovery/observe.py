@@ -20,6 +20,7 @@ from common.features.backups.recovery.restore_from import RestoreFields, read_re
 from common.features.backups.recovery.search import (
     APPLICATION,
     EARLIER_BACKUPS_IGNORED,
+    REFRESHED,
     BackupSearch,
     Location,
     NamedSource,
@@ -100,7 +101,8 @@ def observe_search(
     if not request.schedule:
         return search
     refresh_jobs = {name: job for name, job in jobs.items() if name in for_refresh}
-    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, reported=None, is_refresh=True)
+    reported = _reported(resource, REFRESHED)
+    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, reported=reported, is_refresh=True)
     return replace(search, refresh=refresh)
 
 
@@ -186,13 +188,9 @@ def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bo
     )
 
 
-def _reported(resource: CustomResource) -> Condition | None:
-    found = resource.condition(EARLIER_BACKUPS_IGNORED)
-    return (
-        Condition(EARLIER_BACKUPS_IGNORED, found["status"], found.get("reason", ""), found.get("message", ""))
-        if found
-        else None
-    )
+def _reported(resource: CustomResource, type_: str = EARLIER_BACKUPS_IGNORED) -> Condition | None:
+    found = resource.condition(type_)
+    return Condition(type_, found["status"], found.get("reason", ""), found.get("message", "")) if found else None
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:

@@ -45,6 +45,7 @@ lazy from common.features.backups.workloads.arguments import bucket_options, for
 lazy from common.features.backups.workloads.jobs import JobTemplate, job_name
 
 EARLIER_BACKUPS_IGNORED = "EarlierBackupsIgnored"
+REFRESHED = "Refreshed"
 IGNORED_METRIC = "earlier_backups_ignored"
 DISMISS_ANNOTATION = user_keys.IGNORE_EARLIER_BACKUPS
 APPLICATION = "backup-search"
@@ -332,10 +333,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         if name := self.request.predecessor:
             return f"It starts from the newest backup of {name} once that is deleted, or from a newer one of its own."
         if name := self.request.clone:
-            again = f" Its data is replaced on the schedule {self.request.schedule}." if self.request.schedule else ""
-            return (
-                f"It starts from the newest backup of {name}, or from its own if it has started that way before.{again}"
-            )
+            return f"It starts from the newest backup of {name}, or from its own if it has started that way before."
         return "It starts from the newest backup of its schedules, or empty if they have none."
 
     @property

@@ -9,13 +9,13 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.annotations.values import parse_namespaces
 from common.control.key import Key
 from common.control.operator import World
 from common.features.backups.api import Destination
+from common.features.backups.recovery.consent import not_shared, readers_of
 from common.features.backups.recovery.search import Location, NamedSource
 from common.features.backups.schedules.observed_copies import CopyPod
-from common.keys import class_keys, user_keys
+from common.keys import class_keys
 from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from common.workload.manifests import decode_or_none
@@ -47,19 +47,6 @@ def shared_destination(cluster: CustomResource, world: World) -> Destination | N
     """Return the destination of another namespace that a cluster can read now."""
     access = recorded_access(cluster, world)
     return None if access is None else access.destination
-
-
-def readers_of(cluster: CustomResource) -> tuple[str, ...]:
-    """Return the other namespaces that may read the backups of a cluster."""
-    return parse_namespaces(cluster.metadata.annotations.get(user_keys.SHARE_BACKUPS_WITH, ""))
-
-
-def not_shared(source: str, reader: str) -> str:
-    """Return why a namespace cannot read the backups. It does not say whether that cluster exists."""
-    return (
-        f"{source} does not share its backups with namespace {reader}. Check the name, and have its owner add "
-        f"{reader} to its annotation {user_keys.SHARE_BACKUPS_WITH}"
-    )
 
 
 def observe_named_cluster(

@@ -11,7 +11,7 @@ from msgspec.structs import asdict, replace
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
 from common.features.backups.locations.records import location_secrets
-from common.features.backups.recovery.named_cluster import readers_of
+from common.features.backups.recovery.consent import readers_of
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import json_digest

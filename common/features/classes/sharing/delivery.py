@@ -8,10 +8,9 @@ from msgspec.structs import replace
 from common.control.errors.failures import failure_of
 from common.control.operator import World
 from common.features.backups.api import ClientEncryption
+from common.features.backups.recovery.consent import not_shared, readers_of
 from common.features.backups.recovery.named_cluster import (
     SourceAccess,
-    not_shared,
-    readers_of,
     recorded_access,
     source_secret,
 )

@@ -8,7 +8,8 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan
 from common.control.upkeep import BackgroundWork, Upkeep
-from common.features.backups.recovery.named_cluster import readers_of, recorded_access, source_secret
+from common.features.backups.recovery.consent import readers_of
+from common.features.backups.recovery.named_cluster import recorded_access, source_secret
 from common.features.backups.recovery.observe import is_starting
 from common.features.backups.recovery.restore_from import read_request, restore_fields
 from common.features.classes.backups.keeper import CHECK_SECONDS, CONFLICT_RETRY_SECONDS, RETRY_SECONDS

@@ -21,6 +21,7 @@ from common.cli.preview.new_pods import with_pod_admission
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
 from common.cli.preview.result import ResultRejected
+from common.cli.preview.root_keys import class_forecast
 from common.cli.preview.users import revocations, without_login
 from common.control import verdict
 from common.control.checks.missing_mounts import missing_mounts, required_mounts
@@ -89,20 +90,22 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
         return Forecast(messages=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
+    root_key = await class_forecast(edit)
     if resource.kind.is_class:
-        return Forecast()
+        return root_key
     if resource.kind.family == REHEARSAL:
         return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
-    forecast = await with_location_effects(forecast, edit)
+    forecast = await with_location_effects(forecast.with_notes_of(root_key), edit)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.
     plan = replace(plan, conditions=tuple(one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE))
     return replace(
         forecast,
+        data_loss=(*forecast.data_loss, *root_key.data_loss),
         blocked=forecast.blocked or volume_blocker(plan.conditions),
         messages=(*forecast.messages, *protection, *messages, *suggest_rehearsal(application, edit, resource)),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *_unknown_calls(application, plan)))),

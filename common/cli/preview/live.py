@@ -22,6 +22,7 @@ from common.cli.preview.effective_spec import EffectiveSpec, effective_spec
 from common.cli.preview.effects import all_findings, prepared_operator, submitted
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
+from common.cli.preview.root_keys import secret_forecast
 from common.cli.preview.users import load_related
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session
@@ -198,7 +199,7 @@ def _describe(outcome: Outcome) -> Preview:
         return replace(preview, action="unknown", forecast=Forecast(unknown=(outcome.unknown,)))
     if not outcome.changed:
         return replace(preview, forecast=_reported(after), effective_spec=_stored_spec(outcome.resource, after))
-    preview = replace(preview, forecast=Forecast(messages=outcome.messages))
+    preview = replace(preview, forecast=secret_forecast(outcome).with_notes_of(Forecast(messages=outcome.messages)))
     if before is None:
         return replace(preview, action="create")
     hide = outcome.resource in (SECRET, CONFIG_MAP)

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from common.control.operator import World
 from common.features.backups.api import StorageLocation
 from common.features.backups.schedules.observation import EncryptionKeys
+from common.kube.objects import Secret
 from common.storage.secret_keys import CURRENT_KEY, IDENTITY_PREFIX
 
 
@@ -18,11 +19,16 @@ async def observe_encryption_keys(
         found = world.find_secret(namespace, name)
         if found is None or world.secrets is None or (secret := await world.secrets.read(found.metadata)) is None:
             continue
-        keys[name] = EncryptionKeys(
-            current=next(_key_ids(secret.data.get(CURRENT_KEY, b"")), ""),
-            decrypting=frozenset(key_id for file in secret.data.values() for key_id in _key_ids(file)),
-        )
+        keys[name] = encryption_keys(secret)
     return keys
+
+
+def encryption_keys(secret: Secret) -> EncryptionKeys:
+    """Return the digests of the keys in a Secret."""
+    return EncryptionKeys(
+        current=next(_key_ids(secret.data.get(CURRENT_KEY, b"")), ""),
+        decrypting=frozenset(key_id for file in secret.data.values() for key_id in _key_ids(file)),
+    )
 
 
 def _key_ids(file: bytes) -> Iterator[str]:

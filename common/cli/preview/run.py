@@ -13,7 +13,8 @@ from common.cli.preview.absent import ReferenceCheck
 from common.cli.preview.base import read_base
 from common.cli.preview.coverage import Ledger, Unchecked
 from common.cli.preview.ineffective import with_ineffective
-from common.cli.preview.removals import preview_removals, removed_documents, with_renames
+from common.cli.preview.removals import preview_removals, removed_documents
+from common.cli.preview.renames import with_renames
 from common.cli.preview.result import GATES, Preview, Report
 from common.cli.preview.unknown.resolve import Resolver
 from common.cli.preview.unknown.secrets import assume_live, assume_offline
@@ -59,7 +60,8 @@ def run(session: Session, request: Request) -> Report:
     removed = removed_documents(base, [*given, *documents], resolver.namespace) if base else []
     report, checked = _check(request, documents, removed, resolver)
     if removed:
-        report = replace(report, previews=with_renames(report.previews, base, resolver.namespace))
+        live = None if request.offline else session
+        report = replace(report, previews=with_renames(report.previews, base, resolver.namespace, live))
     return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds(documents)))
 
 

@@ -32,7 +32,7 @@ class DataLoss(msgspec.Struct, frozen=True):
     name: str
     why: str
     replicated: bool = False
-    """Whether the cluster keeps all of this data on other members."""
+    """Whether the cluster keeps this data on other members, or its successor restores it."""
 
 
 class UncheckedSelection(msgspec.Struct, frozen=True):

@@ -24,11 +24,21 @@ _OBJECT_PATH = re.compile(r"/(?:api|apis/([^/]+))/([^/]+)(?:/namespaces/[^/]+)?/
 
 
 class _FakeApi(Api):
-    """Answers the only requests that the command makes without a Client: reads and dry runs of single objects."""
+    """Answers the only requests that the command makes without a Client: reads and dry runs."""
 
     def __init__(self, api):
         super().__init__(ACCESS, None)
         self._api = api
+
+    def list_(self, resource, namespace, labels="", fields=""):
+        return self._api.all(resource, namespace)
+
+    def get(self, resource, namespace, name):
+        return self._api.get(resource, name, namespace or "default")
+
+    def create(self, resource, manifest, *, dry_run=False):
+        assert dry_run
+        return self._api.create(manifest, resource, dry_run=True)
 
     def request(self, method, path, body=None, *, query=None, content_type=JSON):
         group, version, plural, name = _OBJECT_PATH.fullmatch(path).groups("")
@@ -61,13 +71,15 @@ def _connected(adapter):
             applications.cache_clear()
 
 
-def run_plan(adapter, *flags):
+def run_plan(adapter, *flags, namespace="default"):
     """Return the result of `triad plan`."""
     session = Session()
     session.access = ACCESS
     session.api = _FakeApi(adapter.api)
     with _connected(adapter):
-        return CliRunner().invoke(triad, ["plan", "--namespace", "default", *flags], obj=session)
+        return CliRunner().invoke(
+            triad, ["plan", *(("--namespace", namespace) if namespace else ()), *flags], obj=session
+        )
 
 
 def plan_output(adapter, manifest, *flags):

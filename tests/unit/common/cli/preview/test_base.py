@@ -62,6 +62,7 @@ def test_a_renamed_cluster_is_deleted_and_one_in_another_file_is_not(manifests, 
             "db": "delete",
         }
     assert "If it replaces EtcdCluster default/db" in found["orders"]["notes"][-1]
+    assert "set spec.restoreFrom to {predecessor: db}" in found["orders"]["notes"][-1]
     assert not [note for note in found["queue"]["notes"] if "replaces" in note]
     assert git("status", "--porcelain") == status
 

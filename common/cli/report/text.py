@@ -9,8 +9,21 @@ from common.cli.report import wording
 from common.cli.report.entries import Entry, Report, totals
 from common.cli.terminal import Line, Part, Styled, table
 
-_HEADER = ("NAME", "RESULT", "BACKUP", "LOSS", "BACK TO", "GAPS", "PROVEN", "RESTORE", "SIZE", "COPY", "ENCRYPTION")
-_FIRST_TO_DROP = ("BACKUP", "SIZE", "ENCRYPTION", "COPY", "GAPS")
+_HEADER = (
+    "NAME",
+    "RESULT",
+    "BACKUP",
+    "LOSS",
+    "BACK TO",
+    "GAPS",
+    "READ",
+    "PROVEN",
+    "RESTORE",
+    "SIZE",
+    "COPY",
+    "ENCRYPTION",
+)
+_FIRST_TO_DROP = ("BACKUP", "SIZE", "ENCRYPTION", "COPY", "GAPS", "READ")
 _STYLES = {"Unprotected": "bold red", "Missed": "bold red", "Unknown": "yellow", "Warning": "yellow", "Met": "green"}
 
 
@@ -49,6 +62,7 @@ def _row(entry: Entry, now: float) -> tuple[Part, ...]:
         figures.loss,
         figures.back_to,
         str(len(wording.gaps(entry))) if entry.oldest_time else "-",
+        figures.read,
         figures.proven,
         figures.restore_time,
         figures.size,

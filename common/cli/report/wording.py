@@ -23,6 +23,7 @@ class Figures(NamedTuple):
 
     loss: str
     back_to: str
+    read: str
     proven: str
     restore_time: str
     size: str
@@ -49,6 +50,7 @@ def figures(entry: Entry, now: float) -> Figures:
     return Figures(
         loss=_loss(entry),
         back_to=ago(entry.oldest_time, now) if entry.oldest_time else absent,
+        read=ago(entry.read_time, now) if entry.read_time else absent,
         proven=_proven(entry, now),
         restore_time=absent if proof is None else _restore_time(proof),
         size=format_size(entry.size_bytes) if entry.size_bytes else absent,

@@ -240,9 +240,10 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
             raise ValueError("set exactly one of bucket, azure, gcs and volume")
         if self.provider == "s3":
             return
-        for field in msgspec.structs.fields(self):
-            if field.name in _NOT_FOR[self.provider] and getattr(self, field.name) is not None:
-                raise ValueError(f"{field.encode_name} does not apply to {self.provider}; remove it")
+        # `msgspec.structs.fields` evaluates every annotation, and each reconcile decodes many destinations.
+        for attribute, name in zip(self.__struct_fields__, self.__struct_encode_fields__, strict=True):
+            if attribute in _NOT_FOR[self.provider] and getattr(self, attribute) is not None:
+                raise ValueError(f"{name} does not apply to {self.provider}; remove it")
         if self.prefix is not None and {"", ".", ".."} & set(self.prefix.strip("/").split("/")):
             raise ValueError("prefix cannot contain //, . or .. as a path segment; use one such as production/db")
 
@@ -346,6 +347,7 @@ class ScheduleStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_def
     lacks: Annotated[str, doc("Why the newest snapshot lacks data, such as CoverageShrank.")] = ""
     risk: Annotated[str, doc("Why the backups would be lost with the cluster, such as VolumeNotRetained.")] = ""
     unreadable: Annotated[str, doc("Why a recovery may be unable to read the backups, such as BucketMissing.")] = ""
+    read_time: Annotated[str, doc("When a Job last found the newest snapshot (RFC 3339). Absent for a PVC.")] = ""
     key_id: Annotated[str, doc("Digest of the key that encrypts the newest snapshot.")] = ""
     since: Annotated[
         str, doc("Since when the schedule uses this location (RFC 3339). Earlier drills do not count.")

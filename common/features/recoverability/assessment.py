@@ -8,6 +8,8 @@ from typing import Literal
 from msgspec import Struct
 
 from common.control.verdict import STANDBY, reports_problem
+from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, LEFT_OUT, SELECTED
+from common.features.backups.schedules.storage_checks import MAX_UNREAD_SECONDS, decisive
 from common.features.recoverability.doubts import first_doubt
 from common.features.recoverability.evidence import STREAM_CONDITION, Evidence, Proof
 from common.features.recoverability.loss import Loss, possible_loss
@@ -22,6 +24,10 @@ NO_SCHEDULE = "No schedule takes snapshots"
 _AWAITS_CHOICE = (
     "After a loss, the same manifest would wait for you to choose a restore. Set restoreFrom to {optional: true}, "
     "or for a Prometheus the annotation triad.dev/restore-from to optional"
+)
+_LEAVES_OUT = (
+    "A recovery would bring back this cluster's data, but not what the cluster has left out. It would wait for your "
+    "choice if another branch still stores backups"
 )
 MAX_CLOCK_SKEW_SECONDS = 300
 _BACKUP_CONDITIONS = frozenset(
@@ -49,6 +55,8 @@ class Assessment(Struct, rename="camel", frozen=True, kw_only=True):
     failed_drill: str = ""
     doubt: str = ""
     """Why a recovery may not get the backups that the figures describe."""
+    read_time: str | None = None
+    """When a Job last found the backups in the storage. Of several locations, the one that was read first counts."""
     size_bytes: int | None = None
     """That of the newest snapshot."""
     second_copy: SecondCopy | None = None
@@ -66,6 +74,8 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
         shards = [usable_sources(evidence, shard) for shard in range(evidence.shards)]
         loss = possible_loss(evidence, shards, now, is_current=is_current)
         proof = last_proof(evidence)
+        read_time = min((schedule.read_time for schedule in decisive(evidence.schedules)), default=None)
+        is_unread = read_time is not None and now > epoch(read_time) + MAX_UNREAD_SECONDS
     except ValueError, OverflowError:
         return Assessment(protection="Unknown", problems=("The status has a time that cannot be read",))
     if loss is not None and epoch(loss.recovery_point) > now + MAX_CLOCK_SKEW_SECONDS:
@@ -75,6 +85,9 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
     streamed_until = loss.recovery_point if loss is not None and loss.source == "ContinuousBackup" else ""
     timelines = tuple(build_timeline(sources, streamed_until) for sources in shards)
     protection = _protection(evidence, loss)
+    problems = list(_problems(evidence, shards, protection))
+    if is_unread and loss is not None:
+        problems.append(f"No Job has found the backups since {read_time}, so they may be gone. Run `triad backups`")
     return Assessment(
         protection=protection,
         loss=loss,
@@ -83,10 +96,11 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
         proof=proof,
         failed_drill=failed_drill(evidence),
         doubt="" if loss is None else first_doubt(evidence, shards),
+        read_time=read_time,
         size_bytes=None if loss is None else sum(map(_newest_size, shards)) or None,
         second_copy=None if loss is None else _second_copy(evidence, shards),
         encryption=_encryption(shards),
-        problems=tuple(dict.fromkeys(_problems(evidence, shards, protection))),
+        problems=tuple(dict.fromkeys(problems)),
     )
 
 
@@ -137,6 +151,9 @@ def _problems(evidence: Evidence, shards: Sequence[Sources], protection: Protect
         yield NO_SCHEDULE
     if evidence.awaits_choice and evidence.schedules:
         yield _AWAITS_CHOICE
+    search = evidence.condition(EARLIER_BACKUPS_IGNORED)
+    if search.status == "True" and search.reason in (LEFT_OUT, SELECTED):
+        yield f"{_LEAVES_OUT}. {search.reason}: {search.message}"
     yield from filter(None, (sources.omitted for sources in shards))
     for schedule in evidence.schedules:
         if reason := why_not_counted(schedule):

@@ -33,7 +33,10 @@ _CONSEQUENCES = {
 _CONSEQUENCES_BY_REASON = {
     (WITHIN_CLASS_LIMITS, CLASS_LIMIT_EXCEEDED): "A recovered cluster would be rejected by the limits of its class",
     (CLASS_APPLIED, DESTINATION_DIFFERS): "A recovered cluster would get other destinations from its class",
-    (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST): "The cluster and its new backups lack the data of an earlier one",
+    (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST): (
+        "The cluster lacks the data of an earlier one. A recovery takes that instead while this cluster's backups are "
+        "empty, and may leave it out afterwards"
+    ),
 }
 _STORAGE_CONDITIONS = ("SnapshotsSucceed", "CopiesSucceed", STREAM_CONDITION)
 

@@ -110,7 +110,7 @@ def fleet():
             "payments/ledger",
             STREAMING,
             objectives=OBJECTIVES | {"maxDataLoss": "1m"},
-            backupSchedules=[schedule(encryption="Client")],
+            backupSchedules=[schedule(encryption="Client", readTime=ago("20m"))],
             snapshots=hours,
             continuousBackup=[stream("1m", "4d", lagSeconds=0, earlierWindows=[span("7d", "4d5h")])],
             copies=[{"destination": "gs://offsite/ledger", "newestSnapshotTime": ago("1h20m")}],
@@ -121,7 +121,7 @@ def fleet():
             "search/catalog",
             "SnapshotsSucceed=False AccessDenied Schedule nightly: access denied to s3://backups/search",
             objectives=OBJECTIVES | {"maxDataLoss": "25h"},
-            backupSchedules=[schedule("3d9h", "13d9h", gaps=[span("10d9h", "7d9h")], **nightly)],
+            backupSchedules=[schedule("3d9h", "13d9h", readTime=ago("1h"), gaps=[span("10d9h", "7d9h")], **nightly)],
             snapshots=days,
             drill=drill("4d", key="20260327t030000z-nightly", durationSeconds=510),
         ),
@@ -129,7 +129,9 @@ def fleet():
         cluster("prometheus", "monitoring/main", shards=2),
         prometheus_snapshot(
             "monitoring/main",
-            backupSchedules=[schedule("9h", "6d", name=f"shard-{n}", shard=n, size=31 << 30) for n in (0, 1)],
+            backupSchedules=[
+                schedule("9h", "6d", name=f"shard-{n}", shard=n, size=31 << 30, readTime=ago("2h")) for n in (0, 1)
+            ],
             snapshots=shards,
         ),
         *(found for kind in ("etcd", "es", "prometheus") for found in operator(kind)),

@@ -1,4 +1,4 @@
-"""Runs the Jobs that apply the retention of former locations, and those that read their records. Pure.
+"""Runs the Jobs that apply the retention of former locations, read their records, and check the current ones. Pure.
 
 As with a schedule's own retention, a Job follows each new snapshot. None runs before the successors have one.
 """
@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.plan import Apply, Delete, Step
-from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule
+from common.features.backups.api import BackupLocation, Retention, ScheduleStatus, SnapshotSchedule
 from common.features.backups.copies.objects import DEADLINE_SECONDS, copy_options, identity_conflict, with_target_access
-from common.features.backups.formats.report import PROGRAM
+from common.features.backups.formats.report import CHECK_ACTION, PROGRAM
 from common.features.backups.lineage.model import Ancestry
 from common.features.backups.locations.recall import recall_job_name
 from common.features.backups.locations.records import ClusterName, schedule_of
@@ -20,6 +20,9 @@ from common.features.backups.recovery.search import Location, listing_template
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.schedules.observed_locations import FormerLocation, LocationRun, ObservedLocations
+from common.features.backups.schedules.readability import FOUND_BY_OPERATOR
+from common.features.backups.schedules.schedule_status import location_id
+from common.features.backups.schedules.storage_checks import check_job_name, decisive, is_check_due
 from common.features.backups.workloads.arguments import lineage_options
 from common.features.backups.workloads.jobs import JobTemplate, build_job, job_name
 from common.text import epoch, timestamp
@@ -31,6 +34,7 @@ LOCATIONS_APPLICATION = "backup-locations"
 CHECK_SECONDS = 86400.0
 """The longest time between two Jobs. One also notices that the user has emptied the location."""
 RETRY_SECONDS = 3600.0
+_CHECK_DEADLINE_SECONDS = 600.0
 _MAX_MESSAGE_LENGTH = 500
 
 type AdaptJob = Callable[[SnapshotSchedule, JobTemplate], JobTemplate | None]
@@ -80,9 +84,15 @@ def location_job_steps[T: SnapshotEntry](
         if status.state == "Current" and status.newest_time and not status.checked_time
     }
     awaited = {_job_name(key, status) for status in locations.reported if status.state == "Former"}
+    checks = {
+        check_job_name(key, status): status
+        for status in decisive(snapshots.reported_schedules)
+        if status.unreadable not in FOUND_BY_OPERATOR and is_check_due(key, status, locations.now)
+    }
     for run in locations.runs:
-        is_retried = run.name in unread and bool(run.ended) and locations.now > run.ended + RETRY_SECONDS
-        if is_retried or (run.name not in awaited and run.name not in unread):
+        is_read = run.name in unread or run.name in checks
+        is_retried = is_read and bool(run.ended) and locations.now > run.ended + RETRY_SECONDS
+        if is_retried or not (is_read or run.name in awaited):
             delete = Delete("batch/v1", "Job", key.namespace, run.name, run.uid)
             yield Step(delete, "The result of the Job is no longer needed", quiet=True)
     if suspend or locations.pod is None or any(not run.ended for run in locations.runs):
@@ -98,12 +108,35 @@ def location_job_steps[T: SnapshotEntry](
                 schedule,
                 _template(locations, schedule, locations.pod, snapshots.image, {"action": "locations"}),
             )
+    for name, stored in checks.items():
+        if (writer := _writer(locations, stored)) is not None:
+            due[name] = writer, _check_job(locations, writer, stored, locations.pod, snapshots.image)
     for name, (schedule, template) in due.items():
         if all(run.name != name for run in locations.runs) and (adapted := adapt(schedule, template)) is not None:
             job = build_job(name, adapted)
             job["metadata"]["labels"] = {**adapted.labels, names.APPLICATION_LABEL: LOCATIONS_APPLICATION}
-            yield Step(Apply(job), f"Checking the former locations of schedule {schedule.name}", quiet=True)
+            yield Step(Apply(job), f"Checking the locations of schedule {schedule.name}", quiet=True)
             return
+
+
+def _writer(locations: ObservedLocations, stored: ScheduleStatus) -> SnapshotSchedule | None:
+    """Return the schedule of an entry, unless its destination was edited. The entry of a shard has another name."""
+    current = (schedule_of(status) for status in locations.statuses if status.state == "Current")
+    there = [one for one in current if location_id(one.destination) == stored.location]
+    return min(there, key=lambda one: one.name != stored.name, default=None)
+
+
+def _check_job(
+    locations: ObservedLocations, schedule: SnapshotSchedule, stored: ScheduleStatus, pod: CopyPod, image: str
+) -> JobTemplate:
+    query = {
+        "action": CHECK_ACTION,
+        "owner-uid": locations.cluster.uid,
+        "schedule": schedule.name,
+        "shard": stored.shard,
+        "taken": stored.newest_time,
+    }
+    return replace(_template(locations, schedule, pod, image, query), longest=_CHECK_DEADLINE_SECONDS)
 
 
 def _is_recovered(locations: ObservedLocations, ancestry: Ancestry | None) -> bool:

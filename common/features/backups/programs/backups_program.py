@@ -13,8 +13,10 @@ import msgspec
 
 from common.features.backups.formats.listing import LATEST, StoredSnapshot, select_snapshot
 from common.features.backups.formats.report import (
+    CHECK_ACTION,
     CHECKS_SKIPPED,
     PROGRAM,
+    SNAPSHOT_MISSING,
     Check,
     CopyResult,
     Report,
@@ -35,13 +37,13 @@ from common.features.backups.programs.expiry import EXPIRE_ACTION, ExpiryFormat,
 from common.features.backups.programs.list_program import ListRequest
 from common.features.backups.programs.location_records import read_locations
 from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat, add_prune_options, prune_action
+from common.features.backups.programs.storage_check import add_check_options, check_storage
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
 from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
 from common.storage.transfer.storage import BucketConfig, Storage
 from common.text import epoch
 
-SNAPSHOT_MISSING = "SnapshotMissing"
 COPY_INCOMPLETE = "CopyIncomplete"
 
 
@@ -81,7 +83,7 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     add(
         "--action",
         required=True,
-        choices=("verify", "copy", "download", "locations", EXPIRE_ACTION, *PRUNE_ACTIONS),
+        choices=("verify", "copy", "download", "locations", CHECK_ACTION, EXPIRE_ACTION, *PRUNE_ACTIONS),
         help="what to do",
     )
     add_bucket_options(command)
@@ -105,6 +107,7 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     add_download_options(command)
     add_prune_options(command)
     add_expiry_options(command)
+    add_check_options(command)
     backups.expiry.add_options(command)
     add_termination_log_option(command)
     return command
@@ -122,6 +125,8 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         if options.action == EXPIRE_ACTION:
             return _expire(backups, storage, request, options)
         snapshots = backups.list_(storage, request)
+        if options.action == CHECK_ACTION:
+            return check_storage(storage, snapshots, options)
         if options.action in PRUNE_ACTIONS:
             return write_report(prune_action(backups.pruning, storage, snapshots, options))
         if options.action == "copy" and options.scheduled:

@@ -1,6 +1,7 @@
 """Takes a snapshot at once if a schedule's location has none of the cluster's data. Pure.
 
-Otherwise a new or restored cluster, or one with an edited destination, would be unprotected until the next run is due.
+Otherwise a new or restored cluster, or one whose destination was edited or emptied, would be unprotected until the next
+run is due.
 """
 
 import hashlib
@@ -11,6 +12,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Apply, Delete, Step
 from common.features.backups.api import SnapshotSchedule
+from common.features.backups.formats.report import SNAPSHOT_MISSING
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.observation import ObservedRun, ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.rules import schedule_finding
@@ -42,6 +44,8 @@ def due_first_snapshot[T: SnapshotEntry](
     if now < data_since:
         return ""
     stored = schedule_status(snapshots, schedule)
+    if stored.unreadable == SNAPSHOT_MISSING:
+        data_since = max(data_since, epoch(stored.read_time) + 1)
     if stored.newest_time and epoch(stored.newest_time) >= data_since:
         return ""
     times = next((found.times for found in snapshots.schedules if found.name == cron_job), None)

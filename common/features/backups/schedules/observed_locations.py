@@ -39,7 +39,7 @@ class FormerLocation(Struct, frozen=True, kw_only=True):
 
 
 class LocationRun(Struct, frozen=True, kw_only=True):
-    """A Job that applies the retention of a former location, or reads the records in a current one."""
+    """A Job that applies the retention of a former location, or reads a current one."""
 
     name: str
     uid: str

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from common.features.backups.api import Destination, Retention, ScheduleStatus, SnapshotSchedule, TimeSpan
 from common.features.backups.coverage import COVERAGE_SHRANK, LOG_DAMAGED
+from common.features.backups.formats.report import SNAPSHOT_MISSING
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.missed_runs import GRACE_SECONDS
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry, SnapshotOutcome
@@ -97,7 +98,7 @@ def _with_snapshots[T: SnapshotEntry](
     newest = listed[0]
     oldest_time = (listing and listing.oldest_time) or listed[-1].time
     known_gaps: Sequence[TimeSpan] = ()
-    if previous is not None and previous.oldest_time:
+    if previous is not None and previous.oldest_time and previous.unreadable != SNAPSHOT_MISSING:
         known_gaps = previous.gaps
         if schedule.retention == Retention():  # a Job that deletes nothing lists only the newest snapshots
             oldest_time = min(oldest_time, previous.oldest_time)

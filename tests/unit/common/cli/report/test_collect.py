@@ -15,11 +15,11 @@ from tests.support.cli.fleet import STREAMING, cluster, fleet, managed, operator
 from tests.support.recoverability import schedule, stream
 
 TABLE = """\
-NAMESPACE    NAME              RESULT        BACKUP       LOSS         BACK TO   GAPS   PROVEN   RESTORE     SIZE    COPY      ENCRYPTION
-sandbox      etcd/flags        Unprotected   None         everything   -         -      never    -           -       -         -
-search       es/catalog        Missed        Scheduled    81h          13d ago   1      4d ago   about 9m    412Gi   none      server
-monitoring   prometheus/main   BackedUp      Scheduled    9h           15d ago   1      never    -           62Gi    none      unknown
-payments     etcd/ledger       Met           Continuous   up to 10s    7d ago    1      5h ago   about 55s   120Mi   80m ago   client
+NAMESPACE    NAME              RESULT        BACKUP       LOSS         BACK TO   GAPS   READ      PROVEN   RESTORE     SIZE    COPY      ENCRYPTION
+sandbox      etcd/flags        Unprotected   None         everything   -         -      -         never    -           -       -         -
+search       es/catalog        Missed        Scheduled    81h          13d ago   1      60m ago   4d ago   about 9m    412Gi   none      server
+monitoring   prometheus/main   BackedUp      Scheduled    9h           15d ago   1      2h ago    never    -           62Gi    none      unknown
+payments     etcd/ledger       Met           Continuous   up to 10s    7d ago    1      20m ago   5h ago   about 55s   120Mi   80m ago   client
 """  # noqa: E501
 
 

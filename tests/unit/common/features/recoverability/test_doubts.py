@@ -3,6 +3,7 @@
 import pytest
 
 from common.features.backups.api import Destination
+from common.features.backups.recovery.search import SELECTED
 from common.features.backups.schedules.schedule_status import location_id
 from common.features.recoverability.assessment import assess
 from common.features.recoverability.objectives import judge
@@ -109,3 +110,27 @@ def test_the_stream_of_a_former_destination_does_not_count():
 def test_an_on_demand_snapshot_counts_only_where_a_recovery_searches(fields, taken, counts):
     suspended = schedule(None, suspended=True, location=location_id(Destination(bucket="backups")), **fields)
     assert result(evidence(suspended, **taken)) == ("Met" if counts else "Missed")
+
+
+@pytest.mark.parametrize("reason", ["BackupsLeftOut", SELECTED])
+def test_a_recovery_leaves_out_again_what_the_cluster_did_not_get(reason):
+    found = evidence(schedule(), conditions=[condition(f"EarlierBackupsIgnored=True {reason}")])
+    (problem,) = assessed(found).problems
+    assert "but not what the cluster has left out" in problem
+    assert result(found) == "Met"
+    assert not assessed(evidence(schedule(), conditions=[condition(f"EarlierBackupsIgnored=False {reason}")])).problems
+
+
+def test_a_cluster_that_started_empty_may_get_the_earlier_data_instead_of_its_own():
+    found = evidence(schedule(), conditions=[condition("EarlierBackupsIgnored=True EarlierBackupsExist")])
+    assert (result(found), "A recovery takes that instead" in assessed(found).doubt) == ("Unknown", True)
+
+
+@pytest.mark.parametrize(
+    ("hourly", "read"), [({}, "20m"), ({"location": "b"}, "2d"), ({"omits": "some indices"}, "2d")], ids=str
+)
+def test_only_a_whole_snapshot_in_the_same_location_stands_in_for_an_older_one(hourly, read):
+    weekly = schedule("2d", name="weekly", location="a", readTime=ago("2d"))
+    assessment = assessed(evidence(weekly, schedule(**{"location": "a", "readTime": ago("20m")} | hourly)))
+    assert assessment.read_time == ago(read)
+    assert any("No Job has found" in problem for problem in assessment.problems) == (read == "2d")

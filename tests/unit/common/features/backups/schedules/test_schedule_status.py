@@ -3,7 +3,7 @@
 import msgspec
 import pytest
 
-from common.features.backups.api import SnapshotSchedule, TimeSpan
+from common.features.backups.api import Destination, SnapshotSchedule, TimeSpan
 from common.features.backups.formats.result import encode_with_newest
 from common.features.backups.schedules.observation import ObservedDrill, ObservedDrills, ObservedRun, ObservedSnapshots
 from common.features.backups.schedules.schedule_status import location_id, schedule_status
@@ -97,3 +97,9 @@ def test_a_failed_drill_keeps_the_last_success_after_its_job_is_gone():
     first = ObservedDrills(ended=(failed[0], passed)).last
     assert first["lastSuccess"] == {"time": timestamp(MONDAY + 42), "key": "1.db", "durationSeconds": 42}
     assert ObservedDrills(ended=tuple(failed), reported=first).last["lastSuccess"] == first["lastSuccess"]
+
+
+def test_decoding_a_destination_evaluates_no_annotations(monkeypatch):
+    """Each reconcile decodes the destinations in the status several times."""
+    monkeypatch.setattr("msgspec.structs.fields", None)
+    assert msgspec.convert({"gcs": {"bucket": "backups"}}, Destination).provider == "gcs"

@@ -21,6 +21,7 @@ import msgspec
 from common.features.backups.formats import listing, report
 from common.features.backups.formats.listing import StoredSnapshot
 from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.formats.report import SNAPSHOT_MISSING
 from common.features.backups.formats.result import encode_with_newest
 from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import decide_latest
@@ -28,7 +29,6 @@ from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import encode_ancestry
 from common.features.backups.lineage.store import hand_over_prefix, read_inventory
 from common.features.backups.programs import backups_program, catalog, entrypoint, list_program, pruning, verification
-from common.features.backups.programs.backups_program import SNAPSHOT_MISSING
 from common.features.backups.programs.cleanup import snapshot_keys
 from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.programs.lifecycle import harmful_expiry

@@ -1,7 +1,7 @@
 """Previews the objects whose manifests were removed or renamed, as a GitOps tool would prune them."""
 
 import asyncio
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 
 from msgspec.structs import replace
@@ -86,32 +86,6 @@ def preview_removals(
         previews += (replace(one, forecast=forecasts[one]) for one in relevant)
         previews = with_ended_backups(previews, present, namespace, worlds)
     return previews
-
-
-def with_renames(previews: Sequence[Preview], base: Iterable[Document], namespace: str) -> list[Preview]:
-    """Warn that a new cluster does not get the volumes of a deleted one of its kind."""
-    kinds = (kind for application in applications_for(previews) for kind in application.operator().kinds)
-    clusters = {(kind.resource.api_version, kind.resource.kind) for kind in kinds if kind.is_cluster}
-    deleted = [one for one in previews if one.action == "delete" and (one.api_version, one.kind) in clusters]
-    earlier = {(document.kind, document.namespace or namespace, document.name) for document in base}
-
-    def noted(preview: Preview) -> Preview:
-        if preview.action != "create" or preview.subject in earlier:
-            return preview
-        return replace(
-            preview, forecast=preview.forecast.with_notes_of(Forecast(messages=tuple(_notes(preview, deleted))))
-        )
-
-    return list(map(noted, previews))
-
-
-def _notes(new: Preview, deleted: Iterable[Preview]) -> Iterator[str]:
-    for old in deleted:
-        if old.kind == new.kind and (old.namespace == new.namespace or old.name == new.name):
-            yield (
-                f"If it replaces {old}: a new name or namespace makes a new cluster, on new volumes. "
-                "It has none of that data unless it restores that cluster's backups."
-            )
 
 
 def _live(session: Session, resource: Resource, preview: Preview, document: Document) -> Object | None:

@@ -18,6 +18,7 @@ from common.storage.failure import Failure
 from common.text import epoch, timestamp
 from es_operator.backup import observation as es_results
 from es_operator.backup.jobs import backup as es_backup
+from es_operator.backup.jobs import backups as es_backups
 from es_operator.backup.jobs import listing as es_listing
 from es_operator.restore.jobs import request as es_request
 from es_operator.restore.jobs.restore import _locate
@@ -126,6 +127,8 @@ class StrictElasticsearch(RealJobs, ElasticsearchAdapter):
         program = pod.container["name"]
         if program == listing.PROGRAM:
             return self.run_program(pod, es_listing.main)
+        if pod.option("action") == report.CHECK_ACTION:
+            return self.run_program(pod, es_backups.main)
         if program == report.PROGRAM:
             return encode(report.LocationsResult(remaining=1)).decode()
         nodes = self.nodes_of(pod)

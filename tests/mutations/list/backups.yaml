@@ -403,3 +403,45 @@
     before: existing | dict(scheduled.pending())
     after: existing
   caught_by: tests/unit/prom_operator/backup/test_class_schedules.py::test_a_new_server_searches_the_destination_before_its_schedule_exists
+
+- name: A cluster stays green until its next snapshot, although its backups are gone
+  edits:
+  - file: common/features/backups/schedules/readability.py
+    before: 'elif snapshots.locations.runs:'
+    after: 'elif False:'
+  caught_by: tests/conformance/test_storage_checks.py::test_revoked_credentials_and_deleted_backups_end_the_green_verdict[Etcd]
+
+- name: An older snapshot passes the check of the newest
+  edits:
+  - file: common/features/backups/programs/storage_check.py
+    before: 'is_in_series and is_recent and'
+    after: 'is_in_series and'
+  caught_by: tests/unit/common/features/backups/programs/test_storage_check.py::test_the_newest_snapshot_or_a_later_one_must_exist[etcd]
+
+- name: A cluster that has left out a branch is green
+  edits:
+  - file: common/features/recoverability/assessment.py
+    before: 'search.reason in (LEFT_OUT, SELECTED):'
+    after: 'False:'
+  caught_by: tests/unit/common/features/recoverability/test_doubts.py::test_a_recovery_leaves_out_again_what_the_cluster_did_not_get[BackupsLeftOut]
+
+- name: The plan passes a class with another root key
+  edits:
+  - file: common/cli/preview/root_keys.py
+    before: 'encryption_keys(needed).decrypting <= available:'
+    after: 'True:'
+  caught_by: tests/conformance/classes/test_root_key_gate.py::test_another_root_key_must_have_the_earlier_ones[etcd]
+
+- name: The plan passes a move without the consent of its source
+  edits:
+  - file: common/cli/preview/renames.py
+    before: 'if source.has_class_backups and not has_consent:'
+    after: 'if False:'
+  caught_by: tests/conformance/test_renamed_manifests.py::test_a_move_out_of_the_folder_of_a_class_needs_the_consent_that_is_applied[etcd]
+
+- name: The plan passes a rename whose predecessor has no backup
+  edits:
+  - file: common/cli/preview/renames.py
+    before: 'if not source.recovery_point:'
+    after: 'if False:'
+  caught_by: tests/conformance/test_renamed_manifests.py::test_a_predecessor_without_a_backup_is_still_data_loss[etcd]

@@ -140,12 +140,6 @@ RESTORE_FROM = setting(
     "What a [new server starts from](../disaster-recovery.md), such as `optional` or `{empty: Once}`.",
     fields=("restoreFrom",),
 )
-SHARE_BACKUPS_WITH = setting(
-    "share-backups-with",
-    [On.CLUSTERS, "Prometheus"],
-    ValueType.TEXT,
-    "The namespaces whose clusters may start from the backups of this one, separated by commas.",
-)
 SNAPSHOTS = setting(
     "snapshots",
     ["Prometheus"],

@@ -13,7 +13,7 @@ from common.cli.preview import files
 from common.cli.preview.result import Preview
 from common.cli.preview.worlds import Overlay, load_worlds
 from common.cli.session import Session
-from common.control.annotations.values import parse_yaml
+from common.control.annotations.values import parse_namespaces, parse_yaml
 from common.engine.forecast.result import Forecast
 from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, SEARCH_FAILED
 from common.features.classes.backups.grant import recorded_grant
@@ -24,6 +24,7 @@ from common.kube.client import Client
 from common.kube.errors import Forbidden
 from common.manifests.document import Document
 from common.resources.kind import Kind
+from common.workload.restore_from import split_reference
 
 type _Subject = tuple[str, str, str]
 
@@ -71,8 +72,8 @@ def _predecessor(preview: Preview, document: Document) -> _Subject | None:
     restore_from: object = value(document.object, dict, "spec", "restoreFrom")
     if _uses_annotation(preview):
         restore_from = parse_yaml(value(document.object, str, "metadata", "annotations", user_keys.RESTORE_FROM), dict)
-    namespace, _, name = value(restore_from, str, "predecessor").rpartition("/")
-    return (preview.kind, namespace or preview.namespace, name) if name else None
+    namespace, name = split_reference(value(restore_from, str, "predecessor"), preview.namespace)
+    return (preview.kind, namespace, name) if name else None
 
 
 def _has_not_started(new: Preview, kind: Kind, earlier: dict[_Subject, Document], session: Session | None) -> bool:
@@ -116,7 +117,7 @@ async def _of_live_cluster(old: Preview, kind: Kind, session: Session) -> _Sourc
 
 def _hand_over(old: Preview, new: Preview, document: Document, source: _Source) -> tuple[Preview, Preview]:
     """Return both previews. The volumes of the deleted cluster are no loss if its successor gets a backup."""
-    has_consent = new.namespace in (old.namespace, *map(str.strip, source.shared_with.split(",")))
+    has_consent = new.namespace in (old.namespace, *parse_namespaces(source.shared_with))
     if source.has_class_backups and not has_consent:
         message = (
             f"It would wait for the backups of {old}, which does not share them with namespace {new.namespace}. Apply "

@@ -110,6 +110,10 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchclusters, elasticsearchrestores]
     verbs: [create]
+  # A clone deletes the restore of its last refresh.
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrestores]
+    verbs: [delete]
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   # To adopt an object, such as after a Velero restore, that plugin also requires delete on its kind.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]

@@ -129,10 +129,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [create]
-  # A Prometheus with an optional restore creates the restore.
+  # A Prometheus with an optional restore creates the restore. A clone deletes that of its last refresh.
   - apiGroups: [data.triad.dev]
     resources: [prometheusrestores]
-    verbs: [create]
+    verbs: [create, delete]
   # A Prometheus gets the schedules of its class.
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots]

@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.sdk.backups import ObservedDrills
 from common.sdk.operations import REBALANCED_ANNOTATION, Imbalance
-from common.sdk.recovery import BackupSearch
+from common.sdk.recovery import BackupSearch, RefreshRestore
 from common.sdk.resize import Resizes
 from common.sdk.volumes import Move, recorded_moves
 from es_operator.api.v1 import ElasticsearchClusterSpec
@@ -101,6 +101,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     reported_operations: frozenset[OperationType] = frozenset()
     """The types of the operations that were running."""
     restore_report: RestoreReport = RestoreReport()
+    refresh_restore: RefreshRestore | None = None
     master_sets_before_edit: frozenset[str] = frozenset()
     """The node sets with the master role in the last accepted spec; empty unless an edit is about to replace it."""
 

@@ -42,6 +42,7 @@ from common.sdk.kube import (
     operator_namespace,
 )
 from common.sdk.operations import observe_operations, reported_running
+from common.sdk.recovery import observe_refresh_restore
 from common.sdk.resources import epoch
 from common.sdk.volumes import observe_pvc
 from common.sdk.workload import (
@@ -52,7 +53,7 @@ from common.sdk.workload import (
     uses_assigned_uids,
     without_fixed_ids,
 )
-from es_operator.api import enterprises_v1, v1
+from es_operator.api import enterprises_v1, v1, v1_restore
 from es_operator.api.enterprises_v1_storage import class_parameters
 from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.api.secret_references import pod_secrets, s3_secret_names
@@ -139,6 +140,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         now=world.now,
         initial_restore_phase=initial_restore_phase(resource.metadata, world),
         restore_report=observe_restore_report(resource.metadata, world),
+        refresh_restore=observe_refresh_restore(v1_restore.KIND, resource.metadata, world),
         was_restored=was_restored(resource.metadata, world),
         is_restoring=is_restoring(key, world),
         backup_search=observe_backup_search(key, resource, hub, world),

@@ -11,6 +11,7 @@ from es_operator.cluster import status, validation
 from es_operator.cluster.conditions import unmigrated_eck_data
 from es_operator.cluster.observation import Observation
 from es_operator.companions.rules import report_missing_key
+from es_operator.restore.refresh_rules import refresh_clone
 from es_operator.rollout import hibernation
 from es_operator.users.revocation import report_user_problems
 from es_operator.volumes import move_progress
@@ -31,8 +32,9 @@ def health(observed: Observation, outcome: Outcome) -> Plan | None:
 
 
 def findings(observed: Observation, outcome: Outcome, health: Plan) -> Iterator[Plan | None]:
-    """Report the inventory of a stopped cluster, the users, and a missing key of Kibana."""
+    """Report the inventory of a stopped cluster, the users, a missing key of Kibana, and the refresh of a clone."""
     if outcome.is_stopped:
         yield hibernation.complete_inventory(observed)
     yield report_user_problems(observed, outcome, health.conditions)
     yield report_missing_key(observed, outcome.work)
+    yield refresh_clone(observed, outcome)

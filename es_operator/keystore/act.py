@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
+from common.sdk.classes import is_withdrawn
 from common.sdk.control import write_object
 from common.sdk.kube import annotate_pod, read_secret, write_secret
 from common.sdk.resources import class_keys
@@ -143,6 +144,8 @@ def _desired_entries(
             # A Job's client must survive the recreation of the cluster, which gets a new keystore.
             client = client_name(name, found, secret.metadata.uid if secret is not None else "")
         previous = "" if before is None else before.former if before.client == client else before.client
+        if secret is not None and is_withdrawn(secret.data):
+            previous = ""
         origins[name] = state.KeyOrigin(version=version, client=client, former=previous)
         desired |= client_entries(client, found, source.provider)
         if previous:

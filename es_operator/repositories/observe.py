@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.sdk import BackupVolume, Destination, Key, Kind, World
 from common.sdk.backups import FINAL_PHASES, default_destination, jobs_with_pods, observe_volumes, with_destinations
+from common.sdk.recovery import source_secret
 from common.sdk.workload import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource
@@ -21,6 +22,7 @@ from es_operator.repositories.observation import (
     PROBED_CLAIM,
     RepositoryObservation,
     has_only_ca,
+    parse_key_source,
 )
 from es_operator.restore.initial_observation import is_closed
 
@@ -30,6 +32,7 @@ async def with_repositories(observed: Observation, world: World) -> Observation:
     requested = tuple(to for to in _requested(observed, world) if to is not None)
     scheduled = [schedule.destination for schedule in observed.hub.snapshots]
     recorded = recorded_access((*observed.workloads, *observed.pods))
+    observed = replace(observed, s3_secrets=observed.s3_secrets | _source_key_versions(observed, world))
     if not (scheduled or requested or recorded):
         return observed
     names = {to.secret_name for to in (*scheduled, *requested) if to.secret_name and to.provider == "s3"}
@@ -50,6 +53,17 @@ async def with_repositories(observed: Observation, world: World) -> Observation:
     return replace(observed, s3=found, snapshots=snapshots, s3_secrets=observed.s3_secrets | sources)
 
 
+def _source_key_versions(observed: Observation, world: World) -> dict[str, str]:
+    """The operator renews and withdraws the credentials for another namespace, and the keystore has to follow."""
+    cluster = world.resource(observed.key)
+    if cluster is None or observed.keystore is None:
+        return {}
+    name = source_secret(cluster)
+    origins = [origin for origin in observed.keystore.origins if parse_key_source(origin).secret == name]
+    secret = world.find_secret(observed.key.namespace, name) if origins else None
+    return {} if secret is None else dict.fromkeys(origins, secret.metadata.resource_version)
+
+
 def _probed_claims(key: Key, world: World) -> Iterator[str]:
     for job, _ in jobs_with_pods(key, world, PROBE_APPLICATION):
         if job.end is not None and job.end.type == "Complete":
@@ -68,6 +82,8 @@ def _requested(observed: Observation, world: World) -> Iterator[Destination | No
         yield _source_destination(observed.hub.restore_from, namespace, name, world)
     if is_closed(observed):
         yield from (found.location.destination for found in observed.backup_search.results or ())
+    if (refresh := observed.backup_search.refresh) is not None:  # from the start, so that no refresh restarts a node
+        yield from (location.destination for location in refresh.locations.values())
     for restore in _unfinished(v1_restore.KIND, namespace, name, world):
         yield _source_destination(restore.source, namespace, name, world)
     for snapshot in _unfinished(v1_snapshot.KIND, namespace, name, world):

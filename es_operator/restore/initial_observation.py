@@ -27,13 +27,19 @@ def initial_restore(observed: Observation) -> InitialRestore | None:
     on_pvcs = [pvc.initial_restore for pvc in observed.claims if pvc.initial_restore is not None]
     for record in (in_config_map, *on_pvcs):
         if record is not None and not record.pending:
-            return record
+            return _refreshed(observed, record)
     if observed.record is not None:
         # An earlier release drops the entry, and opens the Services.
         return in_config_map or (InitialRestore(phase="Skipped") if on_pvcs else None)
     if observed.claims or observed.cluster_uuid:
         return next(iter(on_pvcs), None)
     return decode_initial_restore(observed.workloads[0].claim_annotations, INITIAL_RESTORE_ANNOTATION)
+
+
+def _refreshed(observed: Observation, record: InitialRestore) -> InitialRestore:
+    restore = observed.refresh_restore
+    ancestry = None if restore is None else encode_ancestry(restore.ancestry)
+    return record if ancestry is None else replace(record, ancestry=ancestry)
 
 
 def empty_start(observed: Observation, pending: InitialRestore) -> InitialRestore | None:
@@ -55,7 +61,7 @@ def is_closed(observed: Observation) -> bool:
 
 
 def restored_ancestry(observed: Observation) -> Ancestry | None:
-    """Return whose data the initial restore has brought, once it has."""
+    """Return whose data the initial restore or the last refresh has brought, once it has."""
     record = initial_restore(observed)
     return decode_ancestry(record.ancestry) if record is not None else None
 

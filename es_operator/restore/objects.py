@@ -96,7 +96,8 @@ def restore_task(
         options |= {"host": target.discovery_host, "server-name": target.host}
     if recovery is not None:
         options |= {
-            "closed-since": recovery.closed_since,
+            "closed-since": recovery.closed_since or None,
+            "refresh": recovery.is_refresh,
             "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
             "ancestry": recovery.ancestry or None,
             "left-out": list(recovery.left_out),
@@ -104,7 +105,8 @@ def restore_task(
             "fewer-nodes": recovery.fewer_nodes,
         }
     task = job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
-    if recovery is None or recovery.rehearsal or target.access is None or not target.access.admin_certificate:
+    restores_state = recovery is not None and not (recovery.rehearsal or recovery.is_refresh)
+    if not restores_state or target.access is None or not target.access.admin_certificate:
         return task
     # OpenSearch's security plugin lets no user restore the global state, or the indices that hold ISM policies.
     admin = SecretMount(target.access.admin_certificate, (CERTIFICATE, PRIVATE_KEY))

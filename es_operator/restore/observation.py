@@ -88,9 +88,10 @@ class SourceRepository(Struct, frozen=True, omit_defaults=True):
 
 
 class Recovery(Struct, frozen=True, kw_only=True):
-    """What a restore Job needs to know to fill a cluster that has never been open to clients."""
+    """What a restore Job needs to know to fill a cluster that has never been open to clients, or to refresh one."""
 
     closed_since: str
+    is_refresh: bool = False
     sources: tuple[SourceRepository, ...] = ()
     ancestry: str = ""
     left_out: tuple[str, ...] = ()

@@ -19,8 +19,10 @@ from prom_operator.server.observation import requested_bytes
 from prom_operator.server.volumes.usage import NEARLY_FULL
 
 
-def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfill_name: str = "") -> str:
-    """Return the PrometheusRestore as JSON.
+def recovery_manifest(
+    observed: Observation, results: Sequence[Found], *, backfill_name: str = "", before: str = ""
+) -> str:
+    """Return the PrometheusRestore as JSON. By default, a backfill adds the samples from before the server was created.
 
     A search Job of release 0.2.0 does not say whose backups it has found, so only the newest is restored then.
     """
@@ -36,10 +38,10 @@ def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfi
         volume_bytes=_volume_bytes(observed),
         backfill=backfill,
     )
-    before = observed.meta.creation_timestamp if backfill else None
+    cutoff = (before or observed.meta.creation_timestamp) if backfill else None
     spec = {
         "prometheusName": observed.name,
-        "source": {"destination": to_unstructured(_destination(results[0])), "before": before},
+        "source": {"destination": to_unstructured(_destination(results[0])), "before": cutoff},
         "recovery": to_unstructured(recovery) if recovery.sources or backfill else None,
         "template": {},
         "jobs": to_unstructured(results[0].location.settings),

@@ -14,7 +14,8 @@ from prom_operator.restore.restored_volumes import ABANDONED, UNKNOWN, stored_an
 def server_ancestry(observed: Observation) -> Ancestry | None:
     """Return where a server got its samples. That of a backfill stays on the PVCs when its restore is deleted."""
     restore = observed.initial_restore
-    known = filter(None, map(decode_ancestry, (restore.ancestry, stored_ancestry(restore.pvcs))))
+    refreshed = None if observed.refresh_restore is None else observed.refresh_restore.ancestry
+    known = filter(None, (*map(decode_ancestry, (restore.ancestry, stored_ancestry(restore.pvcs))), refreshed))
     return max(known, key=lambda ancestry: ancestry.time, default=None)
 
 

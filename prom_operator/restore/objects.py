@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.sdk import JsonMapping, Manifest
 from common.sdk.backups import CREATED_BY_RESTORE, JobTemplate, bucket_options, format_args, s3_mounts
+from common.sdk.recovery import is_refresh_restore
 from common.sdk.workload import owner_reference, preferred_anti_affinity, standard_labels
 from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource
 from prom_operator.backup.objects import DEADLINE_SECONDS
@@ -50,6 +51,7 @@ def restore_task(
     nodes = node_selector(prometheus, replica.shard)
     placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": nodes}
     key = location.keys.get(replica.shard)
+    is_refresh = observed.is_backfill and is_refresh_restore(owner)
     options = {
         "data": DATA_DIR,
         **bucket_options(location.destination),
@@ -66,7 +68,8 @@ def restore_task(
         "retention": replica.retention_seconds if observed.new_copy is None else None,  # a copy keeps everything
         "ancestry": recovery.ancestry or None,
         "owner-uid": location.owner_uid or None,
-        "no-hold": observed.copy is not None,
+        "no-hold": observed.copy is not None or is_refresh,  # a clone writes nothing to its source
+        "only-newer": is_refresh,
     }
     task = JobTemplate(
         program="restore",

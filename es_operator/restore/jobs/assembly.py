@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 import logging
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -69,14 +69,9 @@ async def recover(
     snapshots: SnapshotClient, request: RestoreRequest, sources: Sequence[SourceRepository]
 ) -> RestoreResult:
     """Restore from these repositories, and wait until every shard has recovered. Raises Failure."""
-    names = [f"{request.repository}-{n}" if n else request.repository for n in range(len(sources))]
-    await recovery.await_running_restores(snapshots)
-    try:
-        found = {}
-        for name, source in zip(names, sources, strict=True):
-            await register_source(snapshots, request, name, source)
-            found[name] = await _usable_snapshots(snapshots, request, name, source)
-            await _require_new_cluster(snapshots, found[name])
+    async with registered_sources(snapshots, request, sources) as found:
+        for usable in found.values():
+            await _require_new_cluster(snapshots, usable)
         if request.key:
             whole = recovery_plan.whole_snapshot(found[request.repository][0], request.repository)
             return await _Assembly(snapshots, request, (), ()).run([whole])
@@ -86,6 +81,21 @@ async def recover(
         pieces = recovery_plan.recovery_pieces(covered)
         notes = [*request.left_out, *recovery_plan.left_out(covered, pieces, request.indices)]
         return await _Assembly(snapshots, request, covered, notes).run(pieces)
+
+
+@contextlib.asynccontextmanager
+async def registered_sources(
+    snapshots: SnapshotClient, request: RestoreRequest, sources: Sequence[SourceRepository]
+) -> AsyncIterator[dict[str, list[SnapshotInfo]]]:
+    """Register the repositories for reading, and yield the usable snapshots of each by its name. Raises Failure."""
+    names = [f"{request.repository}-{n}" if n else request.repository for n in range(len(sources))]
+    await recovery.await_running_restores(snapshots)
+    try:
+        found = {}
+        for name, source in zip(names, sources, strict=True):
+            await register_source(snapshots, request, name, source)
+            found[name] = await _usable_snapshots(snapshots, request, name, source)
+        yield found
     finally:
         for name in names:
             with contextlib.suppress(Failure):

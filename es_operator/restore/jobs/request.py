@@ -56,6 +56,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """Whether the target is a lasting copy, which has to keep what it restores."""
     closed_since: str = ""
     """When the cluster was created, if it has never been open to clients."""
+    refresh: bool = False
+    """Whether the target is a running clone, whose indices and data streams become those of the sources."""
     cluster_id: str = ""
     """The UUID of the cluster whose snapshots are wanted, if that still exists."""
     schedules: tuple[tuple[str, list[str]], ...] = ()
@@ -151,6 +153,7 @@ def parser() -> argparse.ArgumentParser:
 def _add_recovery_options(command: argparse.ArgumentParser) -> None:
     add = command.add_argument
     add("--closed-since", default="", metavar="TIME", help="creation time of a cluster that has never had a client")
+    add("--refresh", action="store_true", help="replace all indices and data streams of a running clone")
     add("--rehearsal", action="store_true", help="restore into a rehearsal's copy: no lifecycle or background jobs")
     add("--copy", action="store_true", help="restore into a copy: pause its lifecycle policies")
     add("--fewer-nodes", action="store_true", help="restore without replicas and allocation filters")

@@ -39,6 +39,7 @@ from es_operator.restore.jobs.recovery import (
     restore_has_started,
 )
 from es_operator.restore.jobs.recovery_plan import describe, recovery_pieces, user_parts
+from es_operator.restore.jobs.refresh import refresh
 from es_operator.restore.jobs.request import RestoreRequest, parser
 from es_operator.restore.jobs.rollovers import finish_rollovers
 from es_operator.restore.jobs.steps import (
@@ -172,6 +173,8 @@ def _other_paths(request: RestoreRequest, cluster_uuid: str) -> list[str]:
 async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> RestoreResult:
     """Restore from the repository at the base path `base`."""
     await _require_support(snapshots, request)
+    if request.refresh:
+        return await refresh(snapshots, request)
     if request.recovers:
         return await recover(snapshots, request, request.sources or [SourceRepository(base)])
     await register_source(snapshots, request, request.repository, SourceRepository(base))

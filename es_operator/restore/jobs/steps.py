@@ -179,7 +179,7 @@ def _restore_body(
 def _ignored_settings(request: RestoreRequest) -> list[str]:
     """ILM must not delete or shrink an index before it is verified."""
     placement = ["index.routing.allocation.*"] if request.ignores_placement else NODE_FILTER_SETTINGS
-    ignored = [*placement, FULL_DISK_BLOCK] if request.is_new_cluster else placement
+    ignored = [*placement, FULL_DISK_BLOCK] if request.is_new_cluster or request.refresh else placement
     return [*ignored, "index.lifecycle.*"] if request.is_disposable else ignored
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
@@ -27,11 +27,12 @@ from prom_operator.backup.jobs.blocks.index import (
 )
 from prom_operator.backup.jobs.blocks.store import BlockStore, folder_of
 from prom_operator.backup.jobs.coverage import overlap
-from prom_operator.backup.jobs.tsdb import NOT_BLOCKS, BlockMeta
+from prom_operator.backup.jobs.tsdb import NOT_BLOCKS, BlockMeta, decode_meta
 from prom_operator.backup.jobs.wal.merge import merge_heads
 from prom_operator.restore.jobs.volume import TargetVolume
 
 log = logging.getLogger(__name__)
+BlockFilter = Callable[[BlockMeta], bool]
 
 
 class Download(NamedTuple):
@@ -67,9 +68,10 @@ class Damaged(Failure):
 class Downloader:
     """The attempts of one Job to fill a volume."""
 
-    def __init__(self, volume: TargetVolume, *, hold: bool) -> None:
+    def __init__(self, volume: TargetVolume, *, hold: bool, is_needed: BlockFilter | None = None) -> None:
         self._volume = volume
         self._hold = hold
+        self._is_needed = is_needed
         self._failed_files: dict[tuple[Storage, BlockFile], Failure] = {}
         """Snapshots that share one of these are not downloaded."""
 
@@ -87,7 +89,7 @@ class Downloader:
                 logs = directory / f"head-{number}" if number else directory
                 with _blaming(download):
                     if index is None:
-                        _fetch_archive(download, directory, logs)
+                        _fetch_archive(download, directory, logs, self._is_needed)
                     else:
                         self._fetch_files(download, index, directory, logs)
                 if number and logs.exists():
@@ -110,6 +112,8 @@ class Downloader:
             body = read_index_body(bucket, download.manifest)
             index = decode_index(key, body)
             index = replace(index, blocks=tuple(filter(download.includes, index.blocks)))
+            if (is_needed := self._is_needed) is not None:
+                index = replace(index, blocks=tuple(one for one in index.blocks if is_needed(_read_meta(store, one))))
             for file in index.files:
                 if not store.objects(file):
                     raise Failure(CHECKSUM_MISMATCH, f"{store.absent(file).message}; use another snapshot")
@@ -134,12 +138,21 @@ class Downloader:
                 raise
 
 
-def _fetch_archive(download: Download, directory: Path, logs: Path) -> None:
+def _read_meta(store: BlockStore, block: Block) -> BlockMeta:
+    metas = (file for file in block.files if file.path.endswith("/meta.json"))
+    return decode_meta(block.ulid, b"".join(chunk for file in metas for chunk in store.contents(file)))
+
+
+def _fetch_archive(download: Download, directory: Path, logs: Path, is_needed: BlockFilter | None) -> None:
+    def is_selected(block: BlockMeta) -> bool:
+        return download.includes(block) and (is_needed is None or is_needed(block))
+
     manifest = download.manifest
-    if not download.ranges:
+    is_whole = not download.ranges and is_needed is None
+    if is_whole:
         _require_room(download, manifest.size, directory)
     stream = HashingStream(download.bucket.contents(manifest.key))
-    unpack(stream, directory, logs, download.includes if download.ranges else None)
+    unpack(stream, directory, logs, None if is_whole else is_selected)
     if stream.sha256 != manifest.sha256:
         raise Failure(CHECKSUM_MISMATCH, f"{manifest.key} does not match its checksum; use another snapshot")
 

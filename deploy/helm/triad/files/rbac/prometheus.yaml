@@ -74,7 +74,7 @@ namespaced:
     verbs: [create]
   - apiGroups: [data.triad.dev]
     resources: [prometheusrestores]
-    verbs: [create]
+    verbs: [create, delete]
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots]
     verbs: [create, delete]

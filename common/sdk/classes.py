@@ -1,6 +1,7 @@
 """Classes: defaults and limits for many clusters."""
 
 lazy from common.features.classes.api import class_kind as class_kind
+lazy from common.features.classes.backups.credentials import is_withdrawn as is_withdrawn
 lazy from common.features.classes.backups.defaults import BackupSupport as BackupSupport
 lazy from common.features.classes.backups.overrides import SeparateSchedules as SeparateSchedules
 lazy from common.features.classes.backups.overrides import separate_schedules as separate_schedules

@@ -43,7 +43,7 @@ from common.sdk.backups import (
 )
 from common.sdk.control import RECONCILE_FAILED, REQUEUE_WAIT_SECONDS
 from common.sdk.operations import OPERATION_WAITS
-from common.sdk.recovery import shared_destination
+from common.sdk.recovery import is_refresh_restore, shared_destination
 from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy, original_of
 from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore
@@ -231,7 +231,8 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
     client = cluster.repository_client(place.destination)
     if isinstance(client, Plan):
         return _waiting(observed, client.reasons[0], client.steps)
-    recovery = _recovery(observed, cluster.closed_since, place) if cluster.closed_since else None
+    takes_everything = bool(cluster.closed_since) or _is_refresh(observed)
+    recovery = _recovery(observed, cluster.closed_since, place) if takes_everything else None
     if isinstance(recovery, Plan):
         return _waiting(observed, recovery.reasons[0], recovery.steps)
     desired = restore_task(
@@ -251,6 +252,10 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
     return _in_progress(observed, "Restoring", "Selecting the snapshot", steps)
 
 
+def _is_refresh(observed: RestoreObservation) -> bool:
+    return observed.new_cluster and is_refresh_restore(observed.meta) and bool(observed.repositories)
+
+
 def _recovery(observed: RestoreObservation, closed_since: str, place: SnapshotLocation) -> Recovery | Plan:
     """Return the options of a recovery, or the plan that waits until the nodes can read all of its repositories."""
     sources = []
@@ -262,6 +267,7 @@ def _recovery(observed: RestoreObservation, closed_since: str, place: SnapshotLo
     recorded = recorded_sources(observed.meta.annotations)
     return Recovery(
         closed_since=closed_since,
+        is_refresh=_is_refresh(observed),
         sources=tuple(sources),
         ancestry=recorded.ancestry,
         left_out=recorded.left_out if sources else _other_destinations(place),

@@ -13,7 +13,7 @@ from common.sdk.backups import (
     without_empty,
     without_nulls,
 )
-from common.sdk.recovery import Origin, SearchDriver, await_choice, await_search, encode_ancestry
+from common.sdk.recovery import BackupSearch, Origin, SearchDriver, await_choice, await_search, encode_ancestry
 from common.sdk.workload import to_unstructured
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND
@@ -57,7 +57,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         destination = replace(found.location.destination, prefix=found.backup.prefix)
         before = timestamp(observed.now)
         requested = replace(requested, optional=False, branch=None, destination=destination, before=before)
-        annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
+        sources = selected_sources(observed, observed.backup_search)
+        annotations[SOURCES_ANNOTATION] = msgspec.json.encode(sources).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
     source = {name: value for name, value in source.items() if name not in ("optional", "id")}
     contents = without_empty({field: source.pop(field) for field in ("indices", "featureStates")})
@@ -73,9 +74,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
 
 
-def _recovery_sources(observed: Observation) -> RecoverySources:
+def selected_sources(observed: Observation, search: BackupSearch) -> RecoverySources:
     """Return what the search has selected. A second copy that the nodes cannot read counts only if it is the newest."""
-    search = observed.backup_search
     sources: list[RecordedSource] = []
     left_out = []
     for source in search.decision.sources:

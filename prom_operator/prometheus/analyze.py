@@ -17,6 +17,7 @@ from prom_operator.restore.initial_rules import (
     data_origin,
     reported_search,
 )
+from prom_operator.restore.refresh_rules import refresh_clone
 from prom_operator.server.analyze import ServerKind, analyze_workload
 
 
@@ -26,6 +27,10 @@ def analyze(observed: Observation) -> Plan:
 
 
 def _findings(observed: Observation, outcome: Outcome) -> Plan:
+    return combine(_report_backups(observed, outcome), refresh_clone(observed, outcome))
+
+
+def _report_backups(observed: Observation, outcome: Outcome) -> Plan:
     search = reported_search(observed)
     origin = data_origin(observed)
     request = report_unused_request(search, origin)

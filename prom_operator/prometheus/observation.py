@@ -8,7 +8,7 @@ from functools import cached_property
 from msgspec import Raw, Struct
 
 from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
-from common.sdk.recovery import BackupSearch
+from common.sdk.recovery import BackupSearch, RefreshRestore
 from common.sdk.resources import user_keys
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.api.v1_restore import RecoverySource
@@ -106,6 +106,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """The PVCs that no node in the zone of their shard can mount, with that zone. Observed only if the zones change."""
     class_schedules: ClassSchedules = ClassSchedules()
     backup_search: BackupSearch = BackupSearch()
+    refresh_restore: RefreshRestore | None = None
     tool_managed: bool = False
     """Helm, or a GitOps or backup tool, has created the resource."""
     initial_restore: InitialRestore = InitialRestore()

@@ -10,7 +10,15 @@ from msgspec.structs import replace
 from common.sdk import POD, PVC, SECRET, CopyPod, CustomResource, JobSettings, Key, Object, ObjectMeta, Resource, World
 from common.sdk.backups import CREATED_BY_RESTORE, FINAL_PHASES, initial_restore_name, key_prefix
 from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
-from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, BackupSearch, Location, copy_location, observe_search
+from common.sdk.recovery import (
+    EARLIER_BACKUPS_IGNORED,
+    BackupSearch,
+    Location,
+    copy_location,
+    is_refresh_restore,
+    observe_refresh_restore,
+    observe_search,
+)
 from common.sdk.rehearsal import is_rehearsal_copy, original_of
 from common.sdk.resources import epoch, prom_keys
 from common.sdk.volumes import observe_pvc
@@ -67,6 +75,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         backup_search=_observe_backup_search(key, resource, scheduled, world),
         tool_managed=is_tool_managed(resource),
         initial_restore=_observe_initial_restore(key, resource, world),
+        refresh_restore=observe_refresh_restore(v1_restore.KIND, resource.metadata, world),
         copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
         is_accepted=before is None and bool(stored_spec(resource)),
         previous_features=() if before is None else before.enable_features,
@@ -192,7 +201,8 @@ def _observe_copy_source(key: Key, meta: ObjectMeta, world: World) -> CopySource
 
 def _observe_initial_restore(key: Key, resource: CustomResource, world: World) -> InitialRestore:
     meta = resource.metadata
-    restores = world.runs(v1_restore.KIND, key.namespace, key.name)
+    runs = world.runs(v1_restore.KIND, key.namespace, key.name)
+    restores = [one for one in runs if not is_refresh_restore(one.metadata)]
     first = world.custom[v1_restore.KIND.key].get(key.namespace, initial_restore_name(meta))
     backfills = [one for one in restores if one.spec.is_backfill and _is_owned_by(one.metadata, meta)]
     restore = max(backfills, key=lambda one: one.metadata.creation_timestamp, default=first)

@@ -159,7 +159,8 @@ def _await_schedules(observed: Observation) -> Plan | None:
 def _refuse_invalid(observed: Observation) -> None:
     field = f"metadata.annotations[{ANNOTATION}]"
     if observed.meta.annotations.get(ANNOTATION, OPTIONAL) != OPTIONAL and not observed.backup_search.request.digest:
-        values = f"Use {OPTIONAL}, or a value such as {{empty: Once}} or {{predecessor: NAME}}"
+        examples = '{empty: Once}, {predecessor: NAME} or {clone: NAMESPACE/NAME, schedule: "0 3 * * *"}'
+        values = f"Use {OPTIONAL}, or a value such as {examples}"
         raise Refused.at("InvalidSpec", field, f"{values}. For other sources, use a PrometheusRestore.")
     if observed.is_agent:
         raise Refused.at("InvalidSpec", field, "A PrometheusAgent has no snapshots. Remove the annotation.")

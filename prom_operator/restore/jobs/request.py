@@ -33,6 +33,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """That of the new server in seconds; 0 if it has no time limit."""
     ancestry: Ancestry | None = None
     restore_id: str = ""
+    only_newer: bool = False
+    """Whether to skip the blocks that the server of `head_of` has, or has let expire."""
     replace: bool = False
     hold: bool = True
     flush_head: bool = False

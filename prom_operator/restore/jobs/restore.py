@@ -43,6 +43,7 @@ from prom_operator.backup.jobs.tsdb import NOT_BLOCKS
 from prom_operator.backup.jobs.wal.flush import flush_head
 from prom_operator.config.version import parse
 from prom_operator.restore.jobs.download import Damaged, Download, Downloader
+from prom_operator.restore.jobs.newer_blocks import lacked_by
 from prom_operator.restore.jobs.request import RestoreRequest
 from prom_operator.restore.jobs.sources import Recovery
 from prom_operator.restore.jobs.volume import NOT_EMPTY, RestoreRecord, TargetVolume
@@ -110,7 +111,8 @@ def _restore_combined(request: RestoreRequest, volume: TargetVolume) -> RestoreR
     # A user's own restore can be corrected. The manifest of a lost Prometheus must work as it is.
     if request.is_on_demand:
         _check_shard_count(open_apart(request.place), request, recovery.shards)
-    downloader = Downloader(volume, hold=request.hold)
+    is_needed = lacked_by(request.head_of) if request.only_newer and request.head_of is not None else None
+    downloader = Downloader(volume, hold=request.hold, is_needed=is_needed)
     while True:
         downloads = recovery.downloads()
         if not downloads and (earlier := volume.unused_restore()) is not None and earlier.key:
@@ -215,6 +217,7 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--owner-uid", default="", help="prefer this Prometheus in a source that names none")
     command.add_argument("--retention", type=float, default=0.0, metavar="SECONDS", help="retention of the new server")
     command.add_argument("--ancestry", type=decode_ancestry, metavar="JSON", help="the ancestry to store on the volume")
+    command.add_argument("--only-newer", action="store_true", help="skip the blocks that --head-of has or had")
     command.add_argument("--restore-id", default="", metavar="UID", help="identifies the attempts of one restore")
     command.add_argument(
         "--replace",

@@ -165,6 +165,8 @@ class StrictElasticsearch(RealJobs, ElasticsearchAdapter):
                 raise Failure("SnapshotMissing", f"There is no snapshot in {bucket.name}/{source.path}")
             found += ((one, bucket) for one in usable)
         newest, bucket = max(found, key=lambda entry: entry[0].taken)
+        if request.refresh:
+            self.nodes_of(pod).documents.clear()
         self.nodes_of(pod).documents |= loaded(bucket.read(f"{newest.prefix}/snap-{newest.name}.dat"))
         return encode(RestoreResult(key=newest.name, indices=1, ancestry=request.ancestry))
 

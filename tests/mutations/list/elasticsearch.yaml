@@ -346,3 +346,10 @@
     before: if is_user_index(name)} | lost
     after: if is_user_index(name)}
   caught_by: tests/unit/es_operator/backup/jobs/test_retention.py::test_index_that_was_lost_with_the_cluster_state_is_kept_and_recovered
+
+- name: The keystore keeps the credentials of a source that has withdrawn its consent
+  edits:
+  - file: es_operator/repositories/observe.py
+    before: observed.s3_secrets | _source_key_versions(observed, world)
+    after: observed.s3_secrets
+  caught_by: tests/conformance/recoverable/test_refresh_es_prom.py::test_a_withdrawal_keeps_the_data_and_a_new_consent_resumes_the_refreshes[es]

@@ -130,6 +130,11 @@ def withdrawn(data: Mapping[str, bytes]) -> dict[str, bytes]:
     return {name: value if name == CA else token.encode() for name, value in data.items()}
 
 
+def is_withdrawn(data: Mapping[str, bytes]) -> bool:
+    """Whether these entries are a result of `withdrawn`."""
+    return bool(data.keys() - {CA}) and withdrawn(data) == data
+
+
 def _provided(place: ClassDestination, source: Secret) -> dict[str, bytes]:
     if place.azure is not None:
         return _container_token(source) | _ca(source)

@@ -206,7 +206,7 @@ def platform(cluster, operators, kubeconfig, tmp_path):
 @pytest.fixture
 def teams(cluster, operators, platform, leaving, tmp_path, request):
     suffix = os.urandom(2).hex()
-    names = [f"e2e-{name}-{suffix}" for name in ("production", "staging")]
+    names = [f"e2e-{name}-{suffix}" for name in ("production", "staging", "moved")]
     created = [Team(platform, name, tmp_path) for name in names]
     for team in created:
         team.create_namespace()
@@ -227,7 +227,14 @@ def everywhere(*numbers):
 
 
 def test_the_whole_life_from_git(platform, teams):
-    production, staging = teams
+    production, staging, moved = teams
+    grow_up(platform, production)
+    clone(production, staging)
+    start_over(staging)
+    move(production, moved)
+
+
+def grow_up(platform, production):
     step("create")
     production.apply_without_class()
     production.write(1)
@@ -257,6 +264,8 @@ def test_the_whole_life_from_git(platform, teams):
     production.lose_namespace()
     assert production.orders() == everywhere(1, 2, 3)
 
+
+def clone(production, staging):
     step("clone to staging")
     source = f"{production.namespace}/{production.name}"
     staging.restore_from = {"clone": source, "schedule": "@yearly"}
@@ -288,6 +297,8 @@ def test_the_whole_life_from_git(platform, teams):
     production.apply()
     eventually(lambda: State(not staging.permitted(production.stored_key()), "it can read"), 300, "the withdrawal")
 
+
+def start_over(staging):
     step("start staging over")
     staging.await_backups(SECOND_BUCKET)
     staging.restore_from = {"empty": "Once"}
@@ -295,4 +306,17 @@ def test_the_whole_life_from_git(platform, teams):
     staging.apply()
     staging.write(200)
     assert staging.orders() == everywhere(200)
-    assert production.orders() == everywhere(1, 2, 3, 4)
+    staging.delete(staging.name)
+
+
+def move(production, moved):
+    step("move to another namespace")
+    production.annotations = {SHARE: moved.namespace}
+    production.apply()
+    production.await_condition("BackupAccessGranted", f"shared with namespace {moved.namespace}")
+    production.delete(production.name)
+    moved.restore_from = {"predecessor": f"{production.namespace}/{production.name}"}
+    moved.apply()
+    assert moved.orders() == everywhere(1, 2, 3, 4)
+    moved.await_backups(SECOND_BUCKET)
+    assert moved.permitted(production.stored_key()) == set()

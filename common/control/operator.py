@@ -357,6 +357,8 @@ class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     layout: Callable[[CustomResource[SpecT]], Mapping[str, object]] = lambda cluster: {}
     """Returns the numbers of members and the StorageClasses of a valid spec, by stable names. A timed start or
     rehearsal counts for `maxRestoreTime` only while they are the same. Without any, none counts."""
+    package: str = ""
+    """The module that its Jobs run, unless that is its name with underscores."""
     restore_containers: tuple[str, ...] = ()
     """The init containers in which the members of a new cluster restore its data."""
 

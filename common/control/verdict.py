@@ -20,6 +20,7 @@ UPGRADE_REHEARSED = "UpgradeRehearsed"
 VOLUMES_REACHABLE = "VolumesReachable"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"
 RESTORE_FROM_PENDING = "RestoreFromPending"
+RETIRED = "Retired"
 CLASS_APPLIED = "ClassApplied"
 WITHIN_CLASS_LIMITS = "WithinClassLimits"
 CLASS_LIMIT_EXCEEDED = "ClassLimitExceeded"
@@ -32,7 +33,7 @@ _STATE_TYPES = frozenset({
 _BAD_WHEN_TRUE = frozenset({
     "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
     "RecordsIncomplete", "ReconcileFailed", "Superseded", "ClientRestartRequired", MAINTENANCE_PENDING,
-    RESTORE_FROM_PENDING,
+    RESTORE_FROM_PENDING, RETIRED,
 })  # fmt: skip
 INFORMATIONAL = frozenset({"MemoryMapped"})
 """These describe a default."""

@@ -90,6 +90,7 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         retained=_retained,
         blocker=partial(_blocker, app),
         layout=_layout,
+        package=app.package,
     )
     return with_shared_features(
         declared,

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, timestamp, wait
+from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
 from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name
 from common.sdk.engine import combine
 from common.sdk.recovery import (
@@ -246,7 +246,7 @@ def _ancestry(observed: Observation) -> str:
     search = observed.backup_search
     if search.reported is None or search.reported.reason != STARTED_EMPTY:
         return ""
-    return encode_ancestry(search.request.empty_start(timestamp(observed.now))) or ""
+    return encode_ancestry(search.start_over) or ""
 
 
 def _record_restore(observed: Observation) -> Iterator[Step]:

@@ -7,7 +7,7 @@ in the prefix.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
@@ -15,12 +15,15 @@ from itertools import batched
 from threading import Event
 
 import msgspec
+from msgspec.structs import asdict, replace
 
 from common.cli import terminal, units
 from common.cli.api import Api, Object
+from common.cli.applications import applications
 from common.cli.backup.all_namespaces import AllNamespaces
 from common.cli.backup.bucket import DEFAULT_TIMEOUT_SECONDS, bucket_job
 from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.gone import Found, Gone, class_histories, distinct, gone_lines
 from common.cli.backup.image import published_defaults
 from common.cli.backup.places import find_places, places_to_search, url_of
 from common.cli.backup.subject import subject_of
@@ -30,9 +33,13 @@ from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.features.cluster import Cluster
 from common.cli.terminal import Line, Part, Styled
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, Listing, Listings
+from common.features.backups.retirement.gone import GoneHistory
+from common.features.backups.retirement.observation import class_secrets
 from common.features.backups.workloads.arguments import without_empty
 from common.features.backups.workloads.job_pods import inherited_patch
-from common.kube.errors import ApiError, Unauthorized
+from common.kube.errors import ApiError, Forbidden, Unauthorized
+from common.kube.resource import Resource
+from common.resources.class_record import stored_record
 from common.text import epoch, format_names
 from common.workload.job_defaults import JobDefaults
 
@@ -54,6 +61,13 @@ class _Location:
     def prefix(self) -> str:
         return self.subject.feature.prefix(self.subject, self.place.destination)
 
+    @property
+    def folder(self) -> str | None:
+        """Where other clusters would be, with a slash. None if a class surveys that, or if it is unknown."""
+        folder, _, name = self.prefix.rpartition("/")
+        is_granted = self.place.destination.secret_name in set(class_secrets(stored_record(self.cluster.status)))
+        return f"{folder}/" if name == self.cluster.name and not is_granted else None
+
 
 @dataclass(frozen=True)
 class _Row:
@@ -63,6 +77,8 @@ class _Row:
     location: _Location | None = None
     listing: Listing | None = None
     error: str = ""
+    neighbors: tuple[GoneHistory, ...] | str = ()
+    """The other prefixes in its folder, or why they were not read."""
 
 
 def list_all_backups(api: Api, *, image: str, timeout: float, output: str | None) -> int:
@@ -70,7 +86,8 @@ def list_all_backups(api: Api, *, image: str, timeout: float, output: str | None
     cached = AllNamespaces(api)
     rows: list[_Row] = []
     locations: list[_Location] = []
-    for cluster in list_clusters(cached, None).clusters:
+    clusters = list_clusters(cached, None).clusters
+    for cluster in clusters:
         try:
             found = _locations(cached, cluster)
         except CommandError as error:
@@ -82,13 +99,19 @@ def list_all_backups(api: Api, *, image: str, timeout: float, output: str | None
             rows.append(_Row(cluster))
     rows += _read_all(api, locations, image, timeout or DEFAULT_TIMEOUT_SECONDS)
     rows.sort(key=lambda row: (row.cluster.namespace, row.cluster.name, row.cluster.kind.key))
+    gone = _gone_histories(api, rows, clusters)
     unlisted = sorted(f"{resource.plural}.{resource.group}" for resource in cached.forbidden)
     if output:
-        terminal.write_data({"items": list(map(_data, rows)), **without_empty({"notListed": unlisted})}, output)
+        more = {"goneHistories": msgspec.to_builtins(gone.histories), "notChecked": gone.unread, "notListed": unlisted}
+        terminal.write_data({"items": list(map(_data, rows)), **without_empty(more)}, output)
     elif rows:
         terminal.show(_table(rows, api.now()))
     else:
         terminal.note("No clusters found.")
+    if not output:
+        terminal.show(gone_lines(gone.histories, api.now()))
+    for text in gone.unread:
+        terminal.note(f"Not checked: {text}")
     failures: dict[tuple[str, str], list[str]] = defaultdict(list)
     for row in (row for row in rows if row.error):
         failures[row.cluster.namespace, row.error].append(str(row.cluster))
@@ -99,13 +122,39 @@ def list_all_backups(api: Api, *, image: str, timeout: float, output: str | None
     return FAILED if unlisted or any(row.error for row in rows) else 0
 
 
+def _gone_histories(api: Api, rows: Sequence[_Row], clusters: Sequence[Cluster]) -> Found:
+    """Return what the classes have published, and what the Jobs have found beside the other clusters."""
+    denied = []
+
+    def list_classes(resource: Resource) -> list[Object]:
+        try:
+            return api.list_(resource, None)
+        except Forbidden:
+            if resource.plural in api.served(resource):
+                denied.append(f"the backups of deleted clusters of each {resource.kind}, which you may not list")
+            return []
+
+    histories, unread = class_histories(applications(), list_classes)
+    existing = {(cluster.namespace, cluster.name) for cluster in clusters}
+    for row in rows:
+        if row.location is None:
+            continue
+        url = row.location.place.destination.url
+        if isinstance(row.neighbors, str):
+            unread.append(f"the backups of deleted clusters in {url(row.location.folder or '')}: {row.neighbors}")
+        else:
+            others = (one for one in row.neighbors if (one.namespace, one.name) not in existing)
+            histories += (Gone(**asdict(replace(one, url=url(one.url)))) for one in others)
+    return Found(distinct(histories), list(dict.fromkeys((*denied, *unread))))
+
+
 def _locations(api: Api, cluster: Cluster) -> list[_Location] | None:
     """Return None if the cluster's kind has no backups. Raises CommandError."""
     if (subject := subject_of(cluster)) is None:
         return None
     places = find_places(api, subject, former=True)
-    distinct = places_to_search(subject, places, DestinationFlags()) if places else []
-    return [_Location(cluster, subject, place) for place in distinct]
+    searched = places_to_search(subject, places, DestinationFlags()) if places else []
+    return [_Location(cluster, subject, place) for place in searched]
 
 
 def _read_all(api: Api, locations: Sequence[_Location], image: str, timeout: float) -> list[_Row]:
@@ -119,7 +168,10 @@ def _read_all(api: Api, locations: Sequence[_Location], image: str, timeout: flo
     applications = dict.fromkeys(location.subject.application for location in locations)
     defaults = {application.package: published_defaults(api, application) for application in applications}
     stopped = Event()
-    read = partial(_read, api, defaults, image, timeout, stopped)
+    known: dict[str | None, set[str]] = defaultdict(set)
+    for location in locations:
+        known[location.folder].add(location.prefix)
+    read = partial(_read, api, defaults, known, image, timeout, stopped)
     with ThreadPoolExecutor(MAX_JOBS) as pool:
         try:
             return [row for found in pool.map(read, batches) for row in found]
@@ -139,13 +191,19 @@ def _access(location: _Location) -> bytes:
 def _read(
     api: Api,
     defaults: Mapping[str, JobDefaults | None],
+    prefixes: Mapping[str | None, Collection[str]],
     image: str,
     timeout: float,
     stopped: Event,
     batch: Sequence[_Location],
 ) -> list[_Row]:
     first = batch[0]
-    query = {"each-prefix": [location.prefix for location in batch]}
+    folders = sorted({location.folder for location in batch if location.folder})
+    query = {
+        "each-prefix": [location.prefix for location in batch],
+        "neighbors": folders,
+        "known-prefix": sorted(prefix for folder in folders for prefix in prefixes[folder]),
+    }
     known = defaults[first.subject.application.package]
     try:
         with bucket_job(
@@ -159,7 +217,13 @@ def _read(
         message = error.message if isinstance(error, ApiError) else str(error)
         return [_Row(location.cluster, location, error=message) for location in batch]
     return [
-        _Row(location.cluster, location, found.listings.get(location.prefix), found.errors.get(location.prefix, ""))
+        _Row(
+            location.cluster,
+            location,
+            found.listings.get(location.prefix),
+            found.errors.get(location.prefix, ""),
+            found.neighbors.get(location.folder or "", ()),
+        )
         for location in batch
     ]
 

@@ -11,6 +11,7 @@ from common.cli import terminal
 from common.cli.errors import FAILED, GATE_MATCHED
 from common.cli.session import Session, all_namespaces_flag, with_session
 from common.cli.suggestions import CLUSTER_NAME
+from common.text import epoch
 
 
 def _group_by(context: click.Context, parameter: click.Parameter, text: str | None) -> str | None:
@@ -43,6 +44,7 @@ def report(
     """
     import msgspec
 
+    from common.cli.backup.gone import gone_lines
     from common.cli.doctor.survey import Survey
     from common.cli.report.collect import collect
     from common.cli.report.groups import grouped
@@ -65,6 +67,8 @@ def report(
         terminal.show(report_lines(found))
     else:
         terminal.note("No clusters with data to back up were found.")
+    if not output:
+        terminal.show(gone_lines(found.gone_histories, epoch(found.time)))
     for text in omissions(found):
         terminal.warn(text)
     if not found.passes:

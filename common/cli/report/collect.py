@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 
+from common.cli.backup.gone import Found, class_histories
 from common.cli.doctor.survey import Survey, Unreadable
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
@@ -42,15 +43,35 @@ def collect(survey: Survey, class_name: str | None = None) -> Report:
         for cluster in clusters
     ]
     unread = [note for found in runs.values() for note in found.unread]
+    gone = _gone_histories(survey, class_name)
     return Report(
         time=timestamp(now),
         namespace=survey.scope,
         selector=survey.selector,
         class_name=class_name,
         clusters=worst_first(entries),
+        gone_histories=gone.histories,
         unlisted_kinds=survey.unlisted,
-        not_checked=[*unread, *operators.not_checked],
+        not_checked=[*unread, *operators.not_checked, *gone.unread],
     )
+
+
+def _gone_histories(survey: Survey, class_name: str | None) -> Found:
+    """A deleted cluster has no labels, so a selector excludes it."""
+    if survey.reference or survey.selector:
+        return Found([], [])
+    denied = []
+
+    def list_classes(resource: Resource) -> list[Object]:
+        try:
+            return survey.by_namespace(resource, None).get("", [])
+        except Unreadable as error:
+            if survey.serves(resource):
+                denied.append(f"{error}, so the backups of deleted clusters are not listed")
+            return []
+
+    found = class_histories(survey.applications, list_classes, survey.scope, class_name)
+    return Found(found.histories, [*denied, *found.unread])
 
 
 def _holds_data(cluster: Cluster) -> bool:

@@ -10,6 +10,7 @@ from typing import Literal, get_args
 from msgspec import Struct, field
 from msgspec.structs import asdict, replace
 
+from common.cli.backup.gone import Gone
 from common.cli.features.cluster import Cluster
 from common.cli.features.values import value
 from common.cli.report.objectives import stated_objectives
@@ -63,6 +64,8 @@ class Report(Struct, rename="camel", frozen=True, kw_only=True):
     group_by: str = ""
     groups: list[Group] = []
     clusters: list[Entry]
+    gone_histories: list[Gone] = []
+    """The backups of deleted clusters that the classes have found. They never make the command fail."""
     unlisted_kinds: list[str]
     """The user may not list these, so their clusters are missing."""
     not_checked: list[str]

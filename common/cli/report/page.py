@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import jinja2
 
+from common.cli.backup import gone
 from common.cli.features.values import seconds
 from common.cli.report import wording
 from common.cli.report.entries import Entry, Report, totals
@@ -55,7 +56,12 @@ def render_page(report: Report) -> str:
     environment.filters["time"] = lambda time: f"{time[:10]} {time[11:16]}"
     template = environment.from_string(files(__package__).joinpath("page.html").read_text(encoding="utf-8"))
     return template.render(
-        report=report, totals=totals(report.clusters), now=seconds(report.time), wording=wording, chart_of=build_chart
+        report=report,
+        totals=totals(report.clusters),
+        now=seconds(report.time),
+        wording=wording,
+        gone=gone,
+        chart_of=build_chart,
     )
 
 

@@ -22,11 +22,13 @@ from common.workload.common_metadata import CommonMetadata
 from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.objectives import RecoveryObjectives
 from common.workload.restore_from import OPTIONAL, RestoreAnnotation
+from common.workload.retirement import Retirement
 from common.workload.yaml_loader import Loader
 
 MAX_WINDOWS_LENGTH = 4096
 _MAX_PROBLEM_LENGTH = 300
 _WINDOWS_EXAMPLE = '[{schedule: "0 2 * * sat", duration: 4h, timeZone: Europe/Berlin}]'
+_RETIREMENT_EXAMPLE = "{time: 2026-01-31T12:00:00Z, expireAfter: 90d}"
 _TIME_EXAMPLE = "a time such as 2026-01-31T12:00:00Z"
 _YEAR_9999 = epoch("9999-01-01T00:00:00Z")
 """A later time may be in year 10000 in UTC, which cannot be formatted."""
@@ -58,6 +60,8 @@ def value_problem(value: Value, text: str) -> str:
         return f"{objectives} No objective is checked until it has a value such as {{maxDataLoss: 7h}}"
     if value is ValueType.RESTORE_FROM and isinstance(request := parse_restore_from(text), str):
         return request
+    if value is ValueType.RETIREMENT and isinstance(retirement := parse_retirement(text), str):
+        return f"{retirement} Nothing is retired until it has a value such as {_RETIREMENT_EXAMPLE}"
     if value not in _FORMATS:
         return ""
     is_valid, expected = _FORMATS[value]
@@ -91,6 +95,10 @@ class _StrictObjectives(RecoveryObjectives, forbid_unknown_fields=True, frozen=T
     """No schema rejects a misspelled field in an annotation."""
 
 
+class _StrictRetirement(Retirement, forbid_unknown_fields=True, frozen=True):
+    """No schema rejects a misspelled field in an annotation."""
+
+
 @lru_cache(maxsize=256)
 def parse_windows(text: str) -> tuple[MaintenanceWindow, ...] | str:
     """Return the windows, or a sentence about what is wrong with them."""
@@ -121,6 +129,12 @@ def parse_restore_from(text: str) -> RestoreAnnotation | str:
         return _ignored(text, expected, f"Did you mean {OPTIONAL}?" if corrected(text, (OPTIONAL,)) else "")
     request = parse_yaml(text, RestoreAnnotation)
     return f"{request} Use {expected}" if isinstance(request, str) else request
+
+
+@lru_cache(maxsize=256)
+def parse_retirement(text: str) -> Retirement | str:
+    """Return the declaration, or a sentence about what is wrong with it."""
+    return parse_yaml(text, _StrictRetirement)
 
 
 def parse_yaml[T](text: str, type_: type[T]) -> T | str:

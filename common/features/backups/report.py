@@ -14,6 +14,7 @@ from common.features.backups.driver import Backups
 from common.features.backups.locations.records import locations_status
 from common.features.backups.recovery.rules import report_search
 from common.features.backups.recovery.unused_request import report_unused_request
+from common.features.backups.retirement.rules import report_retirement
 from common.features.backups.schedules.risks import with_risks
 from common.features.backups.schedules.rules import (
     SCHEDULE_SUSPENDED,
@@ -58,7 +59,10 @@ def report_backups(
     advancing = origin if is_accepted else "undecided"
     search = report_search(backups.search(advancing), backups.application, advancing)
     request = report_unused_request(backups.search(origin), origin)
-    return combine(schedules, report_copies(snapshots, idle=is_idle), request, search)
+    retirement = report_retirement(
+        backups.search(origin), backups.application.package, is_rejected=rejection is not None
+    )
+    return combine(schedules, report_copies(snapshots, idle=is_idle), request, search, retirement)
 
 
 def _snapshots_condition(

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from typing import Annotated, Any, ClassVar, cast
 
 import msgspec
-from msgspec import Struct, defstruct
+from msgspec import Meta, Struct, defstruct
 
-from common.features.classes.backups.api import ClassBackups, KubernetesClusterId
+from common.features.classes.backups.api import ClassBackups, ClassRetirement, KubernetesClusterId
 from common.features.classes.backups.defaults import SCHEDULES, BackupSupport, backup_faults
 from common.features.classes.rollout import HALTED, ROLLED_OUT, ClassStatus, Rollout
 from common.features.classes.selector import LabelSelector
@@ -21,6 +21,7 @@ from common.resources.fields import Embedded, doc
 from common.resources.kind import AGE_COLUMN, CLASS_FAMILY, Column, Kind, Readiness
 
 REVISION_LENGTH = 10
+MAX_RETIRED = 1000
 
 
 class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -44,9 +45,16 @@ class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
             "namespace kube-system. If unset, a folder belongs to the first Kubernetes cluster that uses it."
         ),
     ] = None
+    retired: Annotated[
+        list[ClassRetirement],
+        doc("Clusters and namespaces whose backups no later owner of their names gets. An entry can stay for good."),
+        Meta(max_length=MAX_RETIRED),
+    ] = []
     rollout: Rollout = Rollout()
 
     def __post_init__(self) -> None:
+        if self.retired and self.backups is None:
+            raise ValueError("retired: A retirement is recorded in the class's destination. Set backups, or remove it")
         for kind in self.cluster_kinds:
             section = (section_name(kind),) if len(self.cluster_kinds) > 1 else ()
             defaults = dict(self.defaults_for(kind))

@@ -19,6 +19,7 @@ from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
 from common.features.classes.admission import recovers_elsewhere
+from common.features.classes.backups.defaults import with_generation
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
 from common.features.classes.choice import Choice, choose, is_default
@@ -50,7 +51,9 @@ def with_classes(operator: Operator, containers: Collection[str]) -> Operator:
     if kind is None:
         return operator
     classes = Classes(kind, operator.shape_status, containers)
-    return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name, kind))
+    package = operator.package or operator.name.replace("-", "_")
+    upkeep = partial(BackupAccessKeeper, operator.name, package, kind, classes.generations)
+    return dataclasses.replace(operator, classes=classes, upkeep=upkeep)
 
 
 class Classes(ClassHook[World]):
@@ -65,6 +68,8 @@ class Classes(ClassHook[World]):
         self._kind = kind
         self._shape_status = shape_status
         self._violations = partial(observe_violations, containers=containers)
+        self.generations: dict[str, str] = {}
+        """By the UID of a cluster, the generation of its namespace, from its discovery until it is recorded."""
 
     def watch(self, world: World) -> None:
         """Requeue the clusters of a class when its spec changes."""
@@ -162,6 +167,9 @@ class Classes(ClassHook[World]):
     async def _next_record(self, key: Key, cluster: CustomResource, world: World) -> ClassRecord | None:
         record = (await self.choice(key, cluster, world)).record
         previous = cluster.class_record
+        if record is not None and previous is not None and previous.backups and previous.sequence == record.sequence:
+            generation = self.generations.pop(cluster.metadata.uid, "")
+            return with_generation(record, generation, cluster) if generation else record
         if record is None or (previous is not None and previous.sequence == record.sequence):
             return record
         record = with_backup_trial(record, cluster, world.now)

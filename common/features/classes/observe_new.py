@@ -15,6 +15,7 @@ from common.storage.failure import Failure
 from common.text import epoch
 lazy from common.features.classes.backups.credentials import read_source
 lazy from common.features.classes.backups.folder import NamespaceFolder
+lazy from common.features.classes.backups.retirement import current_history
 
 INSTALLATION_SECONDS = 3600.0
 """For this long after a Secret for a class was created, that class is expected."""
@@ -40,14 +41,16 @@ async def _history(grant: Grant, world: World, lookup: Lookup) -> str:
     destination = grant.destination(place)
     url = destination.url(destination.prefix or "")
     try:
+        history = await current_history(grant.backups, grant.namespace, grant.application, grant.name, world, lookup)
         source = await read_source(place, grant.namespace, PlatformSecrets(lookup))
-        has_history = await NamespaceFolder(grant, place, source, lookup, world.open_records).has_history()
+        folder = NamespaceFolder(history.grant, place, source, lookup, world.open_records)
+        has_history = not history.is_retired and await folder.has_history()
     except (Failure, ApiError, LookupForbidden) as error:
         cause = error if isinstance(error, Failure) else failure_of(error)
         if cause.reason == SECRET_MISSING and place.namespace_secrets is not None:
             return ""
         return f"{url} may have backups of this cluster, and cannot be read ({cause.message.rstrip('.')})"
-    return f"{url} has backups of this cluster" if has_history else ""
+    return f"{folder.url} has backups of this cluster" if has_history else ""
 
 
 async def _expects_class(observed: ClassObservation, secrets: PlatformSecrets, now: float) -> bool:

@@ -10,6 +10,8 @@ from common.control.operator import Reconciler, World
 from common.control.plan import Plan
 from common.features.classes.admission import stable_spec
 from common.features.classes.api import ClassSpec
+from common.features.classes.backups.histories import Histories
+from common.features.classes.backups.surveyor import surveyed_histories
 from common.features.classes.rollout import ClassStatus, stored_rollout
 from common.features.classes.waves import report
 from common.features.classes.waves.census import Census
@@ -32,6 +34,7 @@ class Observation(NamedTuple):
     key: Key
     resource: CustomResource[ClassSpec]
     census: Census
+    histories: Histories | None
     now: float
 
 
@@ -41,7 +44,8 @@ def class_reconciler(kind: Kind) -> Reconciler:
 
 
 async def _observe(key: Key, resource: CustomResource[ClassSpec], world: World) -> Observation:
-    return Observation(key, resource, await observe_census(resource, world), world.now)
+    census = await observe_census(resource, world)
+    return Observation(key, resource, census, surveyed_histories(key, resource, world), world.now)
 
 
 def _analyze(observed: Observation) -> Plan[ClassStatus]:
@@ -50,7 +54,10 @@ def _analyze(observed: Observation) -> Plan[ClassStatus]:
     rollout = decision.status
     return Plan(
         status=ClassStatus(
-            revision=rollout.revision, rollout=rollout, stable_spec=stable_spec(observed.resource, rollout)
+            revision=rollout.revision,
+            rollout=rollout,
+            stable_spec=stable_spec(observed.resource, rollout),
+            histories=observed.histories,
         ),
         conditions=(report.rolled_out(observed.census, rollout),),
         events=tuple(report.events(before, rollout)),

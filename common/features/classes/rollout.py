@@ -7,6 +7,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, convert
 
+from common.features.classes.backups.histories import Histories
 from common.features.classes.selector import LabelSelector
 from common.resources.fields import (
     Conditions,
@@ -161,6 +162,7 @@ class ClassStatus(Struct, rename="camel", frozen=True, kw_only=True):
     revision: Annotated[str, doc("Digest of the defaults and backups.")] = ""
     rollout: RolloutStatus = RolloutStatus()
     stable_spec: Annotated[str, doc("The defaults and backups of rollout.stableRevision, as JSON.")] = ""
+    histories: Histories | None = None
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
 

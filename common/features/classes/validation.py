@@ -20,7 +20,7 @@ from common.resources.validate import Fault, FieldPath, find_faults
 METADATA = "metadata"
 """The key of the defaults that holds `annotations`. It is no part of a spec."""
 _OWN_FIELDS = (CLASS_NAME, "paused", "hibernated")
-_OWN_ANNOTATIONS = (user_keys.CLASS, user_keys.HIBERNATED, user_keys.COPY_OF)
+_OWN_ANNOTATIONS = (user_keys.CLASS, user_keys.HIBERNATED, user_keys.COPY_OF, user_keys.RETIRED)
 _OWN_SETTING = "Only a cluster itself can set this. Remove it"
 
 

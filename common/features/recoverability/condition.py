@@ -12,7 +12,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Call, Condition, Plan
 from common.control.reconcile.start_time import layout_of
-from common.control.verdict import HIBERNATED, MAX_MESSAGE_LENGTH
+from common.control.verdict import HIBERNATED, MAX_MESSAGE_LENGTH, RETIRED
 from common.features.backups.api import SCHEDULES_FIELD
 from common.features.recoverability.assessment import assess
 from common.features.recoverability.evidence import BACKUP_ACCESS, Evidence, SnapshotResource, read_evidence
@@ -70,7 +70,9 @@ def _evidence(operator: Operator, resource: CustomResource, plan: Plan, world: W
     meta = resource.metadata
     kinds = operator.kinds
     conditions = merge_conditions(resource.status.get("conditions") or (), plan.conditions, world.now, meta.generation)
-    conditions += filter(None, [resource.condition(BACKUP_ACCESS)])  # it joins the plan later
+    conditions += filter(
+        None, map(resource.condition, (BACKUP_ACCESS, RETIRED))
+    )  # those of a class join the plan later
     status = resource.status if plan.refused else {**plan.status, "conditions": conditions}
     snapshot_kinds = [kind for kind in kinds if kind.family == "snapshot"]
 

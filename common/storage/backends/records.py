@@ -10,7 +10,7 @@ lazy from common.storage.backends.azure import AzureContainer
 lazy from common.storage.backends.gcs import GcsBucket
 lazy from common.storage.runtime.mounted_secret import LoadedSecret
 lazy from common.storage.transfer.retry import PROMPT_SECONDS
-lazy from common.storage.transfer.storage import BucketConfig
+lazy from common.storage.transfer.storage import BucketConfig, StoredObject
 
 MAX_RECORD_BYTES = 64 << 10
 
@@ -27,8 +27,8 @@ class Records(ABC):
         """Write an object. With `only_new`, leave an existing one as it is."""
 
     @abstractmethod
-    async def keys(self, prefix: str, limit: int) -> list[str]:
-        """Return the first keys that start with a prefix."""
+    async def objects(self, prefix: str, limit: int) -> list[StoredObject]:
+        """Return the first objects whose keys start with a prefix."""
 
     @abstractmethod
     async def folders(self, prefix: str) -> list[str]:
@@ -56,9 +56,9 @@ class CloudRecords(Records):
         """Write an object."""
         await asyncio.to_thread(self._storage.write, key, body, only_new=only_new)
 
-    async def keys(self, prefix: str, limit: int) -> list[str]:
-        """Return the first keys that start with a prefix."""
-        return await asyncio.to_thread(lambda: [stored.key for stored in islice(self._storage.scan(prefix), limit)])
+    async def objects(self, prefix: str, limit: int) -> list[StoredObject]:
+        """Return the first objects whose keys start with a prefix."""
+        return await asyncio.to_thread(lambda: list(islice(self._storage.scan(prefix), limit)))
 
     async def folders(self, prefix: str) -> list[str]:
         """Return the folders directly under a prefix."""

@@ -1,8 +1,11 @@
 """Small objects in an S3 bucket. Like the requests in `s3_sts`, these use no boto3 client."""
 
+import asyncio
 from collections.abc import AsyncGenerator, Mapping
 from contextlib import aclosing
+from datetime import datetime
 from urllib.parse import quote, urlencode
+from xml.etree.ElementTree import Element
 
 from common.storage import failure
 from common.storage.backends.records import Records
@@ -10,7 +13,7 @@ from common.storage.backends.s3_sts import AccessKeys, Folder, Response, send
 from common.storage.failure import Failure
 from common.storage.secret_keys import CA, OWN_NAMES
 from common.storage.transfer.multipart import content_md5
-from common.storage.transfer.storage import BucketConfig
+from common.storage.transfer.storage import BucketConfig, StoredObject
 
 PAGE_KEYS = 50
 """A page must fit into the largest response that is read."""
@@ -48,12 +51,18 @@ class S3Records(Records):
         elif response.status != 200 and not (only_new and response.status in (409, 412)):
             raise self._failure("write", key, response)
 
-    async def keys(self, prefix: str, limit: int) -> list[str]:
-        """Return the first keys that start with a prefix."""
-        found: list[str] = []
+    async def objects(self, prefix: str, limit: int) -> list[StoredObject]:
+        """Return the first objects whose keys start with a prefix. A long listing gets a thread of its own."""
+        first = await self._objects(prefix, min(limit, PAGE_KEYS))
+        if len(first) < PAGE_KEYS or limit <= PAGE_KEYS:
+            return first
+        return await asyncio.to_thread(lambda: asyncio.run(self._objects(prefix, limit)))
+
+    async def _objects(self, prefix: str, limit: int) -> list[StoredObject]:
+        found: list[StoredObject] = []
         async with aclosing(self._pages(prefix, {})) as pages:
             async for page in pages:
-                found += (key.text or "" for key in page.document.iterfind("{*}Contents/{*}Key"))
+                found += map(_stored_object, page.document.iterfind("{*}Contents"))
                 if len(found) >= limit:
                     break
         return found[:limit]
@@ -85,3 +94,9 @@ class S3Records(Records):
             return Failure(failure.BUCKET_MISSING, f"Bucket {self._bucket.bucket} does not exist")
         reason = failure.ACCESS_DENIED if response.status == 403 else failure.STORAGE_ERROR
         return Failure(reason, f"Cannot {action} s3://{self._bucket.bucket}/{key} ({response})")
+
+
+def _stored_object(entry: Element) -> StoredObject:
+    modified = entry.findtext("{*}LastModified")
+    time = datetime.fromisoformat(modified).timestamp() if modified else 0.0
+    return StoredObject(entry.findtext("{*}Key", ""), int(entry.findtext("{*}Size") or 0), time)

@@ -18,6 +18,7 @@ from common.storage.failure import Failure
 from common.text import epoch, timestamp
 from es_operator.backup import observation as es_results
 from es_operator.backup.jobs import backup as es_backup
+from es_operator.backup.jobs import backups as es_backups
 from es_operator.backup.jobs import listing as es_listing
 from es_operator.restore.jobs import request as es_request
 from es_operator.restore.jobs.restore import _locate
@@ -80,7 +81,7 @@ class StrictEtcd(RealJobs, Etcd):
         request = request_from(etcd_backup.SnapshotRequest, options, owner=owner)
         bucket = open_storage(request.place)
         etcd_backup.claim(bucket, request, owner)
-        manifest = upload_object(bucket, request, f"{pod.name}.db", [dumped(values)], time.time())
+        manifest = upload_object(bucket, request, f"{len(values) + 1}-{pod.name}.db", [dumped(values)], time.time())
         manifest = replace(manifest, revision=len(values) + 1, version=str(leader.version))
         write_manifest(bucket, manifest)
         _, newest, warning = etcd_backup.apply_retention(bucket, request, owner, time.time())
@@ -126,6 +127,8 @@ class StrictElasticsearch(RealJobs, ElasticsearchAdapter):
         program = pod.container["name"]
         if program == listing.PROGRAM:
             return self.run_program(pod, es_listing.main)
+        if program == report.PROGRAM and "--action=expire" not in pod.container["args"]:
+            return self.run_program(pod, es_backups.main)
         if program == report.PROGRAM:
             return encode(report.LocationsResult(remaining=1)).decode()
         nodes = self.nodes_of(pod)
@@ -146,7 +149,7 @@ class StrictElasticsearch(RealJobs, ElasticsearchAdapter):
         index = f"{path}/index-0"
         snapshots = json.loads(bucket.read(index))["snapshots"] if bucket.size(index) else []
         snapshots.append({"name": name, "uuid": name, "start_time_millis": int(time.time() * 1000)})
-        indices = {"documents": {"snapshots": [one["uuid"] for one in snapshots]}}
+        indices = {"documents": {"id": "documents", "snapshots": [one["uuid"] for one in snapshots]}}
         bucket.write(f"{path}/snap-{name}.dat", dumped(values))
         bucket.write(index, encode({"snapshots": snapshots, "indices": indices}))
         taken = es_results.SnapshotEntry(name, timestamp(time.time()), 1, 1, "")

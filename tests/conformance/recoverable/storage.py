@@ -91,7 +91,7 @@ class RealJobs:
     def __init__(self, kubernetes, folder):
         super().__init__(kubernetes)
         self.folder = folder
-        self._modified = {}
+        self._modified = kubernetes.buckets.modified
 
     def start_seconds(self, pod):
         return 2.0

@@ -49,7 +49,7 @@ class Platform:
         self.world.store(SECRETS).decode = next(w for w in OPERATOR.watches if w.resource == SECRETS).codec.decode
         self.finished = asyncio.Event()
         self.world.enqueue = lambda key: self.finished.set()
-        self.keeper = BackupAccessKeeper(OPERATOR.name, v1_class.KIND, self.world, self.client)
+        self.keeper = BackupAccessKeeper(OPERATOR.name, "etcd_operator", v1_class.KIND, {}, self.world, self.client)
 
     def provide(self, place):
         """Use a container or bucket in memory. The tests of its real server are in test_folder_owner.py."""

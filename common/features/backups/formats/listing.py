@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from common.features.backups.coverage import WHOLE, Coverage
 from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.retirement.gone import GoneHistory
 from common.limits.compression import decompress
 from common.text import epoch, timestamp
 
@@ -153,6 +154,8 @@ class Listings(Struct, frozen=True, kw_only=True):
 
     listings: dict[str, Listing] = {}
     errors: dict[str, str] = {}
+    neighbors: dict[str, tuple[GoneHistory, ...] | str] = {}
+    """By folder, its unknown prefixes that have an owner, or why it was not read."""
 
 
 def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:

@@ -10,6 +10,8 @@ from common.features.backups.api import BackupLocation
 from common.features.backups.formats.result import BaseResult
 
 PROGRAM = "backups"
+RETIRE_ACTION = "retire"
+EXPIRE_RETIRED_ACTION = "expire-retired"
 CHECKS_SKIPPED = "ChecksSkipped"
 DOWNLOAD_PORT = 8471
 FRAME_HEADER_BYTES = 4

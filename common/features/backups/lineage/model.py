@@ -113,6 +113,8 @@ class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
     branches: tuple[Branch, ...] = ()
     remote: tuple[str, ...] = ()
     """The UIDs of the backups' owners that are not known to have run in the reader's Kubernetes cluster."""
+    has_retired: bool = False
+    """Whether a retirement applies to the prefix. A search omits the backups that it names."""
 
 
 def encode_ancestry(ancestry: Ancestry | None) -> str | None:

@@ -10,6 +10,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.features.backups.retirement.records import RETIREMENTS_FOLDER
 from common.storage.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, PREFIX_TAKEN, Failure
 from common.storage.transfer.storage import Storage
 
@@ -41,7 +42,9 @@ class CopyMarker:
 
     def claim(self, *, scheduled: bool = False) -> None:
         """Mark an empty prefix as this source's copy, or check that it already is."""
-        if all(stored.key.endswith("/") and not stored.size for stored in self._storage.scan(self._folder)):
+        listed = self._storage.scan(self._folder)
+        others = (stored for stored in listed if not stored.key.startswith(self._folder + RETIREMENTS_FOLDER))
+        if all(stored.key.endswith("/") and not stored.size for stored in others):
             first = _Contents(self._source, verified=True, scheduled=scheduled)
             self._storage.write(self._key, msgspec.json.encode(first), only_new=True)
         found = self._read()

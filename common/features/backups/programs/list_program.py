@@ -39,7 +39,12 @@ from common.features.backups.programs.entrypoint import (
     request_from,
     run_restore_job,
 )
+from common.features.backups.programs.neighbors import find_neighbors
 from common.features.backups.recovery.search import NewestBackup
+from common.features.backups.retirement.gone import GoneHistory
+from common.features.backups.retirement.records import in_effect
+from common.features.backups.retirement.selection import without_retired
+from common.features.backups.retirement.store import read_retirements
 from common.storage.backends import open_storage
 from common.storage.failure import OBJECT_ARCHIVED, PERMANENT_REASONS, Failure, Unavailable
 from common.storage.transfer.retry import INTERACTIVE_SECONDS
@@ -94,7 +99,9 @@ def run_list_program(
     def work() -> BaseResult:
         bucket = open_storage(bucket_config_from(options), INTERACTIVE_SECONDS)
         if options.each_prefix:
-            return write_report(_list_each(options.each_prefix, partial(list_, bucket, "")))
+            listings = _list_each(options.each_prefix, partial(list_, bucket, ""))
+            neighbors = {folder: _neighbors(bucket, folder, options.known_prefix) for folder in options.neighbors}
+            return write_report(replace(listings, neighbors=neighbors))
         with bucket.listing_once():
             if not options.newest:
                 return write_report(without_part_names(report(bucket)))
@@ -118,14 +125,24 @@ def _list_each(prefixes: Sequence[str], list_: Callable[[str], Listing]) -> List
     return Listings(listings=listings, errors=errors)
 
 
+def _neighbors(bucket: Storage, folder: str, known: Sequence[str]) -> tuple[GoneHistory, ...] | str:
+    try:
+        return tuple(find_neighbors(bucket, folder.strip("/"), known))
+    except Failure as failed:
+        return f"{failed.reason}: {failed.message}"
+
+
 def _inventory(bucket: Storage, prefix: str, listing: Listing) -> Inventory:
     return read_inventory(bucket, prefix, listing.snapshots)
 
 
 def _report_newest(bucket: Storage, options: argparse.Namespace, inventory: Inventory) -> NewestBackup:
+    retirements = in_effect(read_retirements(bucket, options.prefix))
+    inventory = without_retired(inventory, retirements, options.owner_uid)
     newest = search_result(inventory, options.prefix, options.owner_uid, options.running_since)
-    if options.take_over:
-        namespace, _, name = options.take_over.partition("/")
+    is_vacant = inventory.has_retired and all(backup.owner_uid == options.owner_uid for backup in inventory.backups)
+    if successor := options.take_over or (options.succeed_retired if is_vacant else ""):
+        namespace, _, name = successor.partition("/")
         below = (folder.removesuffix("/") for folder in bucket.folders(f"{options.prefix}/"))
         for folder in (options.prefix, *below):  # a shard's folder keeps its owner after its last backup is deleted
             if bucket.size(f"{folder}/{OWNER_MARKER}") is not None:
@@ -146,7 +163,7 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
     if not running_since or not online:
         _require_newest_online(inventory.backups)
     inventory = replace(inventory, backups=online)
-    if not inventory.backups and not inventory.branches:
+    if not (inventory.backups or inventory.branches or inventory.has_retired):
         return NewestBackup()
     summary, omitted_until = pack(inventory)
     sources = decide_latest(inventory).sources
@@ -171,6 +188,8 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
     add_bucket_options(command)
     command.add_argument("--prefix", default="", help="key prefix of the cluster")
     command.add_argument("--each-prefix", action="append", metavar="PREFIX", help="list several clusters instead")
+    command.add_argument("--neighbors", action="append", default=[], metavar="FOLDER", help="also measure its prefixes")
+    command.add_argument("--known-prefix", action="append", default=[], metavar="PREFIX", help="but not this one")
     command.add_argument("--select", default="", metavar="SNAPSHOT", help="report only this snapshot, or the latest")
     command.add_argument("--owner-uid", default="", help="UID of the cluster, if it exists")
     command.add_argument("--probe", action="store_true", help="only check that the prefix can be listed")
@@ -181,6 +200,9 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
         default="",
         metavar="NAMESPACE/NAME",
         help="with --newest, make --owner-uid the owner of the prefix if its owner had this namespace and name",
+    )
+    command.add_argument(
+        "--succeed-retired", default="", metavar="NAMESPACE/NAME", help="the same, if all its backups are retired"
     )
     add_termination_log_option(command)
     return command

@@ -8,6 +8,7 @@ from msgspec import Meta, Struct
 
 from common.features.backups.api import AzureAccount, BucketName, Encryption, Endpoint
 from common.resources.fields import GoDuration, Label, ObjectName, doc, duration_seconds, matching
+from common.workload.retirement import Retirement
 
 NAMESPACES_FOLDER = "namespaces"
 """Precedes the folder of each namespace. No prefix has it, so that no class stores backups in a folder of another."""
@@ -118,9 +119,9 @@ class ClassDestination(Struct, rename="camel", frozen=True, kw_only=True, omit_d
         elif self.endpoint is None and (self.region is None or (self.sts is not None and self.sts.role_arn is None)):
             raise ValueError("AWS needs region, and sts needs roleArn there; set them, or the endpoint of your server")
 
-    def folder(self, namespace: str) -> str:
-        """Return the key prefix of a namespace."""
-        return "/".join(filter(None, (self.prefix, NAMESPACES_FOLDER, namespace)))
+    def folder(self, name: str) -> str:
+        """Return the key prefix of a namespace's folder, or with an empty name that of all folders."""
+        return "/".join(filter(None, (self.prefix, NAMESPACES_FOLDER, name)))
 
 
 class RootKey(Struct, rename="camel", frozen=True, kw_only=True):
@@ -145,6 +146,13 @@ class ClassBackups(Struct, rename="camel", frozen=True, kw_only=True, omit_defau
     def __post_init__(self) -> None:
         if self.copy_destination is not None and location_of(self.copy_destination) == location_of(self.destination):
             raise ValueError("copyDestination is the same place as destination; use another server or bucket")
+
+
+class ClassRetirement(Retirement, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
+    """Retires a cluster, or the team of a namespace. The next owner of the name gets nothing of its backups."""
+
+    namespace: Annotated[Label, doc("Name of the namespace.")]
+    name: Annotated[ObjectName | None, doc("Name of the cluster. If unset, all of the namespace is retired.")] = None
 
 
 def location_of(to: ClassDestination) -> tuple[object, ...]:

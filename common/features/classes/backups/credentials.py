@@ -45,7 +45,7 @@ async def obtain(grant: Grant, place: ClassDestination, source: Secret, secrets:
         _require_own_service_account(source, await secrets.of_other_namespaces(namespace))
     if place.bucket is None:
         return Credentials(_provided(place, source))
-    folder = Folder.of(bucket_config(grant, place), place.folder(namespace), source.data.get(CA, b""))
+    folder = Folder.of(bucket_config(grant, place), place.folder(grant.folder_name), source.data.get(CA, b""))
     keys = _access_keys(source)
     expires = None
     if (sts := place.sts) is not None:

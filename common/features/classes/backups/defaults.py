@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+import msgspec
 from msgspec.structs import replace
 
 from common.features.backups.one_time.restore import without_nulls
@@ -48,6 +49,31 @@ def with_backups(
         defaults[SCHEDULES] = schedules
         defaults.setdefault("restoreFrom", {"optional": True})
     return replace(record, defaults=defaults)
+
+
+def with_generation(record: ClassRecord, generation: str, cluster: CustomResource) -> ClassRecord:
+    """Return the present record of a cluster with the folder of another generation, and the same revision."""
+    grant = replace(Grant.of(msgspec.convert(record.backups, ClassBackups), cluster), generation=generation)
+
+    def unresolved(fields: JsonMapping) -> JsonDict:
+        is_granted = not as_mapping(fields.get("destination")).get("volume")
+        return {name: value for name, value in fields.items() if not (name == "destination" and is_granted)}
+
+    def moved(schedules: object) -> list[JsonDict]:
+        stated = (
+            unresolved(one) | ({"copy": unresolved(one["copy"])} if one.get("copy") else {})
+            for one in as_mappings(schedules)
+        )
+        return [_with_destinations(schedule, grant) for schedule in stated]
+
+    in_spec = {SCHEDULES: moved(record.defaults[SCHEDULES])} if SCHEDULES in record.defaults else {}
+    return replace(
+        record,
+        defaults=record.defaults | in_spec,
+        schedules=moved(record.schedules),
+        backups=record.backups | {"generation": generation, "generationOf": grant.namespace},
+        sequence=record.sequence + 1,
+    )
 
 
 def _with_destinations(schedule: JsonDict, grant: Grant) -> JsonDict:

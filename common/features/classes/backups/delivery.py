@@ -8,6 +8,7 @@ from typing import NamedTuple
 from common.control.errors.failures import failure_of
 from common.control.operator import World
 from common.control.plan import SpecFinding
+from common.features.backups.retirement.records import RetirementRecord, in_effect
 from common.features.classes.backups.api import ClassDestination, RootKey
 from common.features.classes.backups.credentials import obtain, read_source, withdrawn
 from common.features.classes.backups.folder import NamespaceFolder, kubernetes_cluster_id, operator_site
@@ -15,6 +16,7 @@ from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.keys import namespace_keys
 from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, Decision, refusal
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose
+from common.features.classes.backups.retirement import RETIREMENT_UNCLEAR, settle_cluster, settle_team
 from common.json_types import JsonDict
 from common.keys import class_keys
 from common.kube.client import Client
@@ -31,6 +33,7 @@ from common.text import epoch, format_names, timestamp
 from common.workload.manifests import encode_data, json_digest, owned_object
 
 ROOT_KEY_REMOVED = "RootKeyRemoved"
+NAMESPACE_RETIRED = "NamespaceRetired"
 RENEWAL_SHARE = 1 / 3
 """The part of their lifetime after which credentials are renewed. The rest has to cover an outage."""
 MIN_RENEWAL_SECONDS = 60.0
@@ -46,6 +49,10 @@ class Findings(NamedTuple):
     current: list[SpecFinding]
     former: list[SpecFinding]
     """These concern only the destinations of earlier revisions, which no recovery reads."""
+    generation: str = ""
+    """If it is not that of the grant, nothing was delivered, and the cluster has to take it first."""
+    retired: str | None = None
+    """Says which class has retired the cluster. It is empty if none has, and None if that could not be read."""
 
 
 class _Verdict(NamedTuple):
@@ -56,6 +63,8 @@ class _Verdict(NamedTuple):
     finding: SpecFinding | None = None
     is_refused: bool = False
     """Whether it also loses those that it has."""
+    generation: str = ""
+    retired: str | None = None
 
 
 class Delivery:
@@ -77,6 +86,9 @@ class Delivery:
         """Bring the Secrets up to date, and return what is wrong. Raises Conflict if one has changed meanwhile."""
         backups = self._grant.backups
         verdicts = {place: await self._judge(place) for place in self._grant.places}
+        generation = max(self._grant.generation, *(one.generation for one in verdicts.values()))
+        if generation != self._grant.generation:
+            return Findings([], [], generation)
         current = []
         former: list[SpecFinding | None] = []
         needs_keys = any(one.source for place, one in verdicts.items() if place != backups.copy_destination)
@@ -85,7 +97,9 @@ class Delivery:
         for place, verdict in verdicts.items():
             findings = former if place in self._grant.earlier else current
             findings.append(await self._deliver_credentials(place, verdict) or verdict.finding)
-        return Findings(list(filter(None, current)), list(filter(None, former)))
+        known = [one.retired for place, one in verdicts.items() if place not in self._grant.earlier]
+        retired = next(filter(None, known), None if None in known else "")
+        return Findings(list(filter(None, current)), list(filter(None, former)), generation, retired)
 
     async def _judge(self, place: ClassDestination) -> _Verdict:
         """A cluster gets access only to a folder that is known to be its own, and loses it only to a known owner."""
@@ -97,18 +111,43 @@ class Delivery:
             claimant = await self._claimant()
             folder = NamespaceFolder(self._grant, place, source, self._lookup, self._world.open_records)
             owner = await folder.claim(claimant)
+            if owner is not None and owner.kubernetes_cluster == claimant.kubernetes_cluster:
+                return await self._judge_own(folder, source)
         except _FAILURES as error:
             if had_access and source is not None:
                 action = f"Cannot check who owns {self._grant.folder_url(place)}"
                 return _Verdict(source, _finding(error, action, _KEPT_ACCESS))
             remaining = self._remaining_access(await self._read(name))
             return _Verdict(None, _finding(error, f"Cannot get the credentials for Secret {name}", remaining))
-        if owner is not None and owner.kubernetes_cluster == claimant.kubernetes_cluster:
-            return _Verdict(source)
         problem = refusal(owner, claimant, self._grant.folder_url(place))
         if had_access and not (owner is not None and owner.decided):
             return _Verdict(source, SpecFinding(FOLDER_TAKEN, f"{problem}. {_KEPT_ACCESS}", error=False))
         return _Verdict(None, SpecFinding(FOLDER_TAKEN, f"{problem}. {_NO_ACCESS}", error=False), is_refused=True)
+
+    async def _judge_own(self, folder: NamespaceFolder, source: Secret) -> _Verdict:
+        """The retirements are stored before a new cluster gets the credentials with which it searches for backups."""
+        grant = self._grant
+        now = self._world.now
+        team = await settle_team(folder, self._decision, self._lookup, now)
+        if team.problem:
+            is_running = await self._read(grant.credentials_secret(folder.place)) is not None
+            return _Verdict(source if is_running else None, SpecFinding(RETIREMENT_UNCLEAR, team.problem, error=False))
+        if not folder.has_generations and (retired_at := team.generation or grant.generation):
+            message = (
+                f"An earlier namespace {grant.namespace} was retired as of {retired_at}, and namespaceSecrets cannot "
+                f"keep this one from its backups. Use another name for the namespace, or a class with sts. Or delete "
+                f"everything in {grant.folder_url(folder.place)}, and replace Secret {source.metadata.name}"
+            )
+            return _Verdict(None, SpecFinding(NAMESPACE_RETIRED, f"{message}. {_NO_ACCESS}", error=False), True)
+        if team.generation > grant.generation:
+            return _Verdict(None, generation=team.generation)
+        if team.generation < grant.generation:  # a new destination, in which a recovery must find the same folder
+            await folder.record(RetirementRecord(time=grant.generation))
+        stored = await settle_cluster(folder, grant.name, self._decision, self._cluster.metadata, now)
+        own = (one for one in in_effect(stored) if one.declared_by and self._cluster.metadata.uid in one.uids)
+        if (record := next(filter(team.is_running, team.retirements), None)) is not None:
+            return _Verdict(source, retired=_retired(record, f"namespace {grant.namespace}"))
+        return _Verdict(source, retired=next((_retired(one, "the cluster") for one in own), ""))
 
     async def _claimant(self) -> Claimant:
         return Claimant(
@@ -170,7 +209,7 @@ class Delivery:
         present = {} if existing is None else existing.data
         try:
             source = await self._platform.read(root.secret_name, Purpose.ENCRYPTION)
-            keys = namespace_keys(source, self._grant.namespace, present)
+            keys = namespace_keys(source, self._grant.folder_name, present)
             if not keys.data.items() <= present.items():
                 manifest = self._manifest(name, keys.data)
                 del manifest["metadata"]["ownerReferences"]  # it may have the last copy of a key
@@ -206,6 +245,14 @@ class Delivery:
         else:
             response = await write_secret(self._client, manifest, self._operator, existing)
         self._world.remember(SECRET, response)
+
+
+def _retired(record: RetirementRecord, subject: str) -> str:
+    expiry = "do not expire" if record.expire_after is None else f"expire {record.expire_after} after the deletion"
+    return (
+        f"{record.declared_by or 'A class'} has retired {subject} as of {record.time}. No new cluster gets its "
+        f"backups, which {expiry}. To take that back, remove the entry from the class before the deletion"
+    )
 
 
 def _time(secret: Secret, annotation: str) -> float:

@@ -11,8 +11,9 @@ from msgspec.structs import asdict, replace
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
 from common.features.backups.locations.records import has_locations, location_secrets
+from common.features.backups.retirement.records import compact_time
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
-from common.resources.kind import CustomResource
+from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import json_digest
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -27,6 +28,9 @@ class RecordedBackups(ClassBackups, rename="camel", frozen=True, kw_only=True, o
 
     Release 0.4.0 did not write the field, so None stands for all of them.
     """
+    generation: str = ""
+    generation_of: str = ""
+    """The namespace that has this generation. A status can be imported into another."""
 
 
 class Grant(Struct, frozen=True, kw_only=True):
@@ -39,13 +43,26 @@ class Grant(Struct, frozen=True, kw_only=True):
     earlier: tuple[ClassDestination, ...] = ()
     used_before_owners: tuple[str, ...] = ()
     """The Secrets that the cluster keeps whoever owns their folders, until a class names another owner."""
+    generation: str = ""
+    """If an earlier namespace with this name was retired, the time of that retirement."""
 
     @classmethod
     def of(cls, backups: ClassBackups, cluster: CustomResource) -> Grant:
         """Return the access of a cluster. Its own metadata decides the namespace, never anything that is stored."""
         meta = cluster.metadata
-        application = cluster.kind.singular.removesuffix("cluster")
-        return cls(backups=backups, namespace=meta.namespace, application=application, name=meta.name)
+        recorded = {} if cluster.class_record is None else cluster.class_record.backups
+        return cls(
+            backups=backups,
+            namespace=meta.namespace,
+            application=application_of(cluster.kind),
+            name=meta.name,
+            generation=recorded["generation"] if recorded.get("generationOf") == meta.namespace else "",
+        )
+
+    @property
+    def folder_name(self) -> str:
+        """The name of its folder, from which its keys are derived too. No namespace has a dot in its name."""
+        return f"{self.namespace}.{compact_time(self.generation)}" if self.generation else self.namespace
 
     @property
     def places(self) -> tuple[ClassDestination, ...]:
@@ -59,7 +76,7 @@ class Grant(Struct, frozen=True, kw_only=True):
 
     def credentials_secret(self, place: ClassDestination) -> str:
         """Return a name that changes with the location, so that a running Job never gets the keys of another server."""
-        digest = json_digest(location_of(place))[:6]
+        digest = json_digest((*location_of(place), *filter(None, [self.generation])))[:6]
         return f"{self.name}-{self.application}-backup-{digest}"
 
     @property
@@ -70,7 +87,7 @@ class Grant(Struct, frozen=True, kw_only=True):
 
     def folder_url(self, place: ClassDestination) -> str:
         """Return the URL of the namespace's folder."""
-        return self.destination(place).url(place.folder(self.namespace))
+        return self.destination(place).url(place.folder(self.folder_name))
 
     def destination(self, place: ClassDestination) -> Destination:
         """Return the destination for a schedule or its copy. Backups are copied as they are, so a copy has no keys."""
@@ -84,7 +101,7 @@ class Grant(Struct, frozen=True, kw_only=True):
             bucket=place.bucket,
             azure=azure,
             gcs=gcs,
-            prefix=f"{place.folder(self.namespace)}/{self.application}/{self.name}",
+            prefix=f"{place.folder(self.folder_name)}/{self.application}/{self.name}",
             endpoint=place.endpoint,
             region=place.region,
             path_style=place.path_style,
@@ -92,6 +109,11 @@ class Grant(Struct, frozen=True, kw_only=True):
             secret_name=self.credentials_secret(place),
             client_encryption=ClientEncryption(secret_name=self.keys_secret) if encrypts else None,
         )
+
+
+def application_of(kind: Kind) -> str:
+    """Return the folder that the clusters of a kind have in that of their namespace."""
+    return kind.singular.removesuffix("cluster")
 
 
 def recorded_grant(cluster: CustomResource) -> Grant | None:
@@ -119,7 +141,13 @@ def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:
     previous = recorded_grant(cluster)
     earlier = () if previous is None else _still_in_use(previous.places, grant, cluster)
     used = () if previous is None else previous.used_before_owners
-    return RecordedBackups(**asdict(grant.backups), earlier_destinations=earlier, used_before_owners=used)
+    return RecordedBackups(
+        **asdict(grant.backups),
+        earlier_destinations=earlier,
+        used_before_owners=used,
+        generation=grant.generation,
+        generation_of=grant.namespace if grant.generation else "",
+    )
 
 
 def _still_in_use(

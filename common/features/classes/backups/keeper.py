@@ -15,9 +15,10 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
+from common.control.verdict import MAX_MESSAGE_LENGTH, RETIRED, failing_condition
 from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
 from common.features.classes.backups.owner import FOLDER_TAKEN, Decision
+from common.features.classes.backups.surveyor import Surveyor
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.secrets import secret_version
@@ -27,6 +28,7 @@ lazy from common.features.classes.backups.delivery import Delivery
 log = logging.getLogger(__name__)
 
 BACKUP_ACCESS = "BackupAccessGranted"
+RETIRED_BY_CLASS = "RetiredByClass"
 CHECK_SECONDS = 120.0
 """No watch reports that the platform has changed a Secret, that a renewal is due, or that a folder has a new owner."""
 RETRY_SECONDS = 30.0
@@ -45,13 +47,19 @@ class _Access:
     due: float = 0.0
     task: asyncio.Task[None] | None = None
     condition: Condition | None = None
+    retired: str | None = None
 
 
 class BackupAccessKeeper(Upkeep):
-    """Starts the deliveries of one operator, and reports their results."""
+    """Starts the deliveries and surveys of one operator, and reports their results."""
 
-    def __init__(self, operator: str, class_kind: Kind, world: World, client: Client) -> None:
+    def __init__(
+        self, operator: str, package: str, class_kind: Kind, generations: dict[str, str], world: World, client: Client
+    ) -> None:
+        """`generations` receives, by the UID of a cluster, the one that it has to record before it gets access."""
         self._operator = operator
+        self._generations = generations
+        self._surveyor = Surveyor(package, class_kind, world, client)
         self._class_kind = class_kind
         self._world = world
         self._client = client
@@ -60,6 +68,8 @@ class BackupAccessKeeper(Upkeep):
 
     @override
     async def maintain(self, key: Key, resource: CustomResource) -> Plan | None:
+        if resource.kind.is_class:
+            return self._surveyor.maintain(key, resource)
         grant = recorded_grant(resource)
         if grant is None:
             self.forget(key)
@@ -75,10 +85,12 @@ class BackupAccessKeeper(Upkeep):
             if access.condition is None and not resource.condition(BACKUP_ACCESS):
                 await asyncio.wait([access.task], timeout=FIRST_DELIVERY_SECONDS)
         delay = None if access.task is not None else max(access.due - self._world.now, 0)
-        return Plan(conditions=(access.condition or _reported(resource),), requeue_after=delay)
+        conditions = (access.condition or _reported(resource), *_retirement(resource, access.retired))
+        return Plan(conditions=conditions, requeue_after=delay)
 
     @override
     def forget(self, key: Key) -> None:
+        self._surveyor.forget(key)
         if (access := self._known.pop(key, None)) is not None and access.task is not None:
             access.task.cancel()
 
@@ -90,8 +102,7 @@ class BackupAccessKeeper(Upkeep):
         """A handover follows a disaster, so it is read from the class and waits for no rollout."""
         name = resource.class_record.name if resource.class_record else ""
         found = self._world.custom[self._class_kind.key].get("", name)
-        owner = None if found is None or found.spec is None else found.spec.backup_owner or ""
-        return Decision(f"{self._class_kind.resource.kind} {name}", owner)
+        return Decision(f"{self._class_kind.resource.kind} {name}", None) if found is None else Decision.of(found)
 
     async def _deliver(
         self, key: Key, resource: CustomResource, grant: Grant, decision: Decision, access: _Access
@@ -100,7 +111,7 @@ class BackupAccessKeeper(Upkeep):
         try:
             async with self._slots:
                 delivery = Delivery(self._operator, resource, grant, decision, self._world, self._client)
-                current, former = await delivery.run()
+                current, former, generation, retired = await delivery.run()
         except Conflict:
             delay = CONFLICT_RETRY_SECONDS
         except Exception as error:
@@ -108,7 +119,11 @@ class BackupAccessKeeper(Upkeep):
             failure = failure_of(error)
             access.condition = Condition(BACKUP_ACCESS, "False", failure.reason, failure.message)
         else:
-            access.condition = failing_condition(BACKUP_ACCESS, current) if current else _granted(grant, former)
+            if generation != grant.generation:
+                self._generations[resource.metadata.uid] = generation
+            else:
+                access.condition = failing_condition(BACKUP_ACCESS, current) if current else _granted(grant, former)
+            access.retired = access.retired if retired is None else retired
             delay = CHECK_SECONDS if all(one.reason == FOLDER_TAKEN for one in (*current, *former)) else RETRY_SECONDS
         access.due = self._world.now + delay
         access.task = None
@@ -124,6 +139,14 @@ def _granted(grant: Grant, former: list[SpecFinding]) -> Condition:
     for finding in former:
         message += f". Only for a former destination: {finding.message}"
     return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message[:MAX_MESSAGE_LENGTH])
+
+
+def _retirement(resource: CustomResource, message: str | None) -> tuple[Condition, ...]:
+    """The stored condition stands until a delivery has read the records."""
+    stored = resource.condition(RETIRED)
+    if message is None and stored.get("reason") == RETIRED_BY_CLASS:
+        message = stored["message"]
+    return (Condition(RETIRED, "True", RETIRED_BY_CLASS, message),) if message else ()
 
 
 def _reported(resource: CustomResource) -> Condition:

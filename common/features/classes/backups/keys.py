@@ -26,7 +26,7 @@ class NamespaceKeys(NamedTuple):
 
 
 def namespace_keys(root: Secret, namespace: str, existing: Mapping[str, bytes]) -> NamespaceKeys:
-    """Return the keys, with every key that the Secret already has. Raises Failure.
+    """Return the keys, with every key that the Secret already has. `namespace` is `Grant.folder_name`. Raises Failure.
 
     The root keys are recipients too, so `age` alone decrypts any backup with one of them.
     """

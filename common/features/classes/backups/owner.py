@@ -9,6 +9,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.features.backups.lineage.model import Branch
+from common.features.classes.backups.api import ClassRetirement
+from common.resources.kind import CustomResource
 
 FOLDER_TAKEN = "FolderTaken"
 
@@ -25,12 +27,20 @@ class FolderOwner(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
 
 
 class Decision(Struct, frozen=True):
-    """The `backupOwner` of a class."""
+    """What a class says about its folders. It waits for no rollout."""
 
     class_name: str
     """With its kind, such as `EtcdClass standard`."""
     owner: str | None
     """Empty if the field is not set, and None if the class is missing or invalid."""
+    retired: tuple[ClassRetirement, ...] = ()
+
+    @classmethod
+    def of(cls, cluster_class: CustomResource) -> Decision:
+        """Return what a class says."""
+        name = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
+        spec = cluster_class.spec
+        return cls(name, None) if spec is None else cls(name, spec.backup_owner or "", tuple(spec.retired))
 
 
 class Claimant(Struct, frozen=True, kw_only=True):

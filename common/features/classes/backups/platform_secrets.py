@@ -56,6 +56,11 @@ class PlatformSecrets:
         except LookupForbidden:
             return 0.0
 
+    async def namespaces_with(self, name: str) -> set[str]:
+        """Return the namespaces for which a Secret `<name>.<namespace>` is provided."""
+        provided = await self._lookup.names(SECRET, self.namespace, f"{class_keys.CLASS_SECRET}={Purpose.NAMESPACE}")
+        return {one.removeprefix(f"{name}.") for one in provided if one.startswith(f"{name}.")}
+
     async def of_other_namespaces(self, namespace: str) -> list[Secret]:
         """Return the Secrets that are provided for any namespace but this one."""
 

@@ -1,15 +1,18 @@
 """`triad backups -A`, with the real listing program on volumes."""
 
 import json
+import re
 from functools import partial
 
 import pytest
 
 from common.cli.backup import bucket
 from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.store import claim_prefix
 from common.features.backups.programs.catalog import add_snapshot, upload_object
 from common.features.backups.programs.entrypoint import UploadRequest
 from common.storage.backends import open_storage
+from tests.support.class_backups import S3
 from tests.support.cli.local_jobs import LocalJobs
 from tests.support.es.repository import FakeRepository
 from tests.support.storages import volume
@@ -83,3 +86,29 @@ def test_an_unreadable_prefix_does_not_hide_the_others_of_its_job(api, tmp_path,
     damaged, intact = json.loads(capsys.readouterr().out)["items"]
     assert "is not the index of a repository" in damaged["error"]
     assert (len(intact["snapshots"]), len(api.started)) == (1, 1)
+
+
+def test_the_backups_of_deleted_clusters_are_listed_from_the_bucket_and_from_the_classes(api, tmp_path, capsys):
+    config = volume(tmp_path / "backups")
+    storage = open_storage(config)
+    api.mount("PersistentVolumeClaim", "backups", config.directory)
+    api.add("EtcdCluster", "db", ETCD)
+    api.add("EtcdCluster", "unscheduled", {"version": "3.6.16"})
+    for name in ("db", "unscheduled", "old"):
+        back_up(config, f"default/{name}")
+        claim_prefix(storage, f"default/{name}", Owner(uid=f"default/{name}", namespace="default", name=name))
+    storage.write("default/reports/2026.pdf", b"not from triad")
+    published = {"namespace": "shop", "name": "cart", "url": "s3://b/cart", "newestTime": "2026-01-01T00:00:00Z"}
+    histories = {"items": [published | {"sizeBytes": 2048}], "unread": [{"namespace": "lab", "message": "Denied"}]}
+    api.add("EtcdClass", "gold", {"backups": {"destination": S3}}, namespace="")["status"] = {"histories": histories}
+
+    assert api.triad("backups", "-A", "-o", "json") == 0
+    old, cart = json.loads(capsys.readouterr().out)["goneHistories"]
+    size = sum(stored.size for stored in storage.scan("default/old/") if "/." not in stored.key)
+    assert (old["name"], old["url"], old["sizeBytes"]) == ("old", "pvc://backups/default/old", size)
+    assert cart == published | {"sizeBytes": 2048, "class": "EtcdClass gold"}
+
+    assert api.triad("backups", "-A") == 0
+    printed = capsys.readouterr()
+    assert re.search(r"shop +cart +2.?0?Ki +\S+ ago +no +never +s3://b/cart", printed.out)
+    assert "EtcdClass gold in namespace lab: Denied" in printed.err

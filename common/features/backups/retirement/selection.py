@@ -1,0 +1,57 @@
+"""Which backups of a prefix are retired. Pure."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from common.features.backups.formats.listing import StoredSnapshot
+from common.features.backups.lineage.graph import Cluster, Lineage
+from common.features.backups.lineage.model import Branch, Inventory
+from common.features.backups.retirement.records import RetirementRecord
+from common.text import epoch
+
+
+def retired_clusters(lineage: Lineage, records: Sequence[RetirementRecord]) -> dict[Cluster, RetirementRecord]:
+    """Return the earliest of the records in effect that names each cluster.
+
+    Data lives on in a later resource that has found it on retained PVCs, or has restored it on request.
+    """
+    named = {
+        cluster: record
+        for record in reversed(records)
+        for cluster in lineage.writers
+        if _names(record, lineage.backups_of(cluster))
+    }
+    inherited = {ancestor for heir in lineage.writers if heir not in named for ancestor in lineage.ancestors(heir)}
+    return {cluster: record for cluster, record in named.items() if cluster not in inherited}
+
+
+def _names(record: RetirementRecord, backups: Sequence[StoredSnapshot]) -> bool:
+    """A resource existed at the record's time if it had stored a backup by then."""
+    existed = {*record.uids, *(backup.owner_uid for backup in backups if backup.taken <= epoch(record.time))}
+    uids = {backup.owner_uid for backup in backups}
+    return (uids - {""} or uids) <= existed
+
+
+def without_retired(inventory: Inventory, records: Sequence[RetirementRecord], own_uid: str = "") -> Inventory:
+    """Return what a recovery may take. A retired cluster that still runs keeps its own history."""
+    records = [record for record in records if own_uid not in record.uids]
+    if not records:
+        return inventory
+    lineage = Lineage(inventory)
+    retired = retired_clusters(lineage, records)
+    backups = tuple(backup for backup in inventory.backups if lineage.cluster_of(backup.writer) not in retired)
+
+    def is_retired(branch: Branch) -> bool:
+        cluster = lineage.cluster_of(branch.owner)
+        if lineage.backups_of(cluster):
+            return cluster in retired
+        return 0 < epoch(branch.ancestry.time) <= epoch(records[-1].time) and not backups
+
+    return replace(
+        inventory,
+        backups=backups,
+        branches=tuple(branch for branch in inventory.branches if not is_retired(branch)),
+        remote=tuple(uid for uid in inventory.remote if lineage.cluster(uid) not in retired),
+        has_retired=True,
+    )

@@ -12,6 +12,7 @@ import pytest
 
 from common.cli.doctor.survey import Survey
 from common.cli.report.collect import collect
+from common.cli.report.page import render_page
 from common.features.backups.schedules.observe import JOB_NAME
 from common.features.classes.backups import credentials
 from common.keys import class_keys, user_keys
@@ -239,6 +240,7 @@ def test_the_old_prefix_of_a_renamed_cluster_stays_until_a_class_retires_it(life
     life.wait(600)
     assert [(one.name, one.retired_time, one.expiry_time) for one in gone(life)] == [("old", "", "")]
     assert report(life, "default").gone_histories == gone(life)
+    assert f"<td>{gone(life)[0].url}</td>" in render_page(report(life))
     assert report(life, OPERATOR_NAMESPACE).gone_histories == []
 
     entry = {"namespace": "default", "name": "old", "time": now(life), "expireAfter": "2m"}

@@ -121,8 +121,7 @@ def _steps(
             manifest = build_job(name, replace(template, owner=search.owner))
             operator = at.pod_labels[names.MANAGED_BY_LABEL]
             manifest["metadata"]["labels"] = names.standard_labels(operator, APPLICATION, key.kind, key.name)
-            verb = "Withdrawing" if declared is None else "Recording"
-            yield Step(Apply(manifest), f"{verb} the retirement in {at.url}")
+            yield Step(Apply(manifest), f"Updating the record of the retirement in {at.url}")
     for name, job in jobs.items():
         if name not in locations or (job.ended and job.problem and search.now - job.ended >= RETRY_SECONDS):
             delete = Delete("batch/v1", "Job", key.namespace, name, job.uid)

@@ -130,6 +130,7 @@ nav:
       - Verify, copy and download: cli/verify-copy-download.md
       - Work with a copy: copies.md
       - Recover a lost cluster: disaster-recovery.md
+      - Retire a cluster or a team: retirement.md
       - Change where backups go: backup-locations.md
       - Prove recoverability: recoverability.md
       - Configure Jobs: jobs.md

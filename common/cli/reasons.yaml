@@ -42,6 +42,8 @@
     EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
       destinations of its schedules have been read, and while a new cluster waits for your choice.
     RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom`, and not recover the cluster's backups.
+    Retired: Set to `True` while a cluster is [retired](../retirement.md), so that no new cluster would get its backups.
+    RetirementsRecorded: Whether the storage has the [retirements](../retirement.md) that a class lists.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain {cluster}`.
@@ -235,9 +237,23 @@
       started keeps running without that data. | Restore the backups or go on without them, as the message describes.
       See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
-    StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that.
+    StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that or its namesake was retired.
     RequestNotUsed: A running cluster got a source, a predecessor or an empty start in `restoreFrom`, which a loss would
       carry out instead of a recovery. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.
+- title: Retirement
+  text: These reasons appear on `Retired` and `RetirementsRecorded`. See [Retire a cluster or a team](../retirement.md).
+  entries:
+    RetirementPending: The retirement or its withdrawal is not stored yet. | Keep the cluster until it is, and fix any
+      problem in the message.
+    RetirementRecorded: The retirement is stored. | Delete the cluster, or remove the declaration to take it back.
+    RetiredByClass: A class has retired the cluster or its namespace. | Delete it, or ask the owner of the class to remove
+      the entry.
+    RetirementWithdrawn: The cluster has taken its retirement back.
+    RetirementIgnored: The cluster was created after the time of its retirement, which therefore does not apply to it.
+    RetirementUnclear: The folder of a retired namespace has clusters from before and after the time of the retirement. | Ask
+      the owner of the class to set a later time, or to remove the entry.
+    NamespaceRetired: An earlier namespace with this name was retired, and the provided credentials would reach its backups. |
+      Use another name, or ask the owner of the class to [free this one](../retirement.md#reuse-the-name-of-a-namespace).
 - title: Recovery objectives
   text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.
   entries:

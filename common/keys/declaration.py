@@ -35,6 +35,7 @@ class ValueType(StrEnum):
     WINDOWS = "list of windows"
     METADATA = "labels and annotations"
     OBJECTIVES = "recovery objectives"
+    RETIREMENT = "`time` and `expireAfter`"
     RESTORE_FROM = "`optional`, or fields of restoreFrom"
 
 

@@ -140,6 +140,12 @@ RESTORE_FROM = setting(
     "What a [new server starts from](../disaster-recovery.md), such as `optional` or `{empty: Once}`.",
     fields=("restoreFrom",),
 )
+RETIRED = setting(
+    "retired",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.RETIREMENT,
+    "[Retires](../retirement.md) the cluster, such as `{time: 2026-01-31T12:00:00Z, expireAfter: 90d}`.",
+)
 SNAPSHOTS = setting(
     "snapshots",
     ["Prometheus"],

@@ -58,6 +58,7 @@ lazy from common.features.backups.recovery.search import Origin as Origin
 lazy from common.features.backups.recovery.search import SearchDriver as SearchDriver
 lazy from common.features.backups.recovery.search import listing_template as listing_template
 lazy from common.features.backups.recovery.unused_request import report_unused_request as report_unused_request
+lazy from common.features.backups.retirement.rules import report_retirement as report_retirement
 
 # isort: split
 # Supporting types

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.sdk import Plan
 from common.sdk.engine import Outcome, combine
-from common.sdk.recovery import report_search, report_unused_request
+from common.sdk.recovery import report_retirement, report_search, report_unused_request
 from prom_operator.backup.class_schedules import class_schedule_steps
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
@@ -29,8 +29,9 @@ def _findings(observed: Observation, outcome: Outcome) -> Plan:
     search = reported_search(observed)
     origin = data_origin(observed)
     request = report_unused_request(search, origin)
+    retirement = report_retirement(search, PROMETHEUS.package, is_rejected=outcome.rejection is not None)
     if not outcome.is_accepted:
-        return combine(request, report_search(search, PROMETHEUS, "undecided"))
+        return combine(request, report_search(search, PROMETHEUS, "undecided"), retirement)
     backfill = None if origin == "undecided" else report_backfill(observed)
     return combine(
         None if outcome.is_halted else plan_backfill(observed),
@@ -39,6 +40,7 @@ def _findings(observed: Observation, outcome: Outcome) -> Plan:
         Plan(tuple(class_schedule_steps(observed.class_schedules))),
         Plan(annotations=first_secrets_annotation(observed)),
         None if outcome.is_halted else record_v2_defaults(observed),
+        retirement,
     )
 
 

@@ -10,6 +10,7 @@ from common.control.verdict import (
     CLASS_LIMIT_EXCEEDED,
     DESTINATION_DIFFERS,
     RESTORE_FROM_PENDING,
+    RETIRED,
     UPGRADE_REHEARSED,
     WITHIN_CLASS_LIMITS,
 )
@@ -28,6 +29,7 @@ _CONSEQUENCES = {
     (CLASS_APPLIED, "False"): "A recovered cluster would not get its class",
     (BACKUP_ACCESS, "False"): "A recovered cluster may not get its credentials or keys",
     (RESTORE_FROM_PENDING, "True"): "A new cluster would follow restoreFrom, and not recover these backups",
+    (RETIRED, "True"): "A new cluster would not get these backups, because they are retired",
     ("Superseded", "True"): "A recovery would wait, because a standby has replaced the cluster",
 }
 _CONSEQUENCES_BY_REASON = {

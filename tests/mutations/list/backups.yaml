@@ -403,3 +403,24 @@
     before: existing | dict(scheduled.pending())
     after: existing
   caught_by: tests/unit/prom_operator/backup/test_class_schedules.py::test_a_new_server_searches_the_destination_before_its_schedule_exists
+
+- name: The next cluster with a retired name recovers the retired backups
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: 'if not records:'
+    after: 'if True:'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_cluster_that_existed_is_hidden_and_deleted
+
+- name: A retirement names a cluster that was created later
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: 'return (uids - {""} or uids) <= existed'
+    after: 'return True'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_cluster_that_existed_is_hidden_and_deleted
+
+- name: The next owner of a name withdraws the retirement of the earlier one
+  edits:
+  - file: common/features/backups/retirement/records.py
+    before: 'if uid in one.uids and not one.withdrawn'
+    after: 'if not one.withdrawn'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_marked_cluster_withdraws_its_retirement

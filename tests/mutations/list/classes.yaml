@@ -165,3 +165,10 @@
     before: return rollout.stable_revision == revision and not
     after: return not
   caught_by: tests/unit/common/features/classes/test_admission.py::test_a_cluster_that_is_not_changed_takes_only_a_stable_revision
+
+- name: The next team gets the folder of the retired one
+  edits:
+  - file: common/features/classes/backups/delivery.py
+    before: 'if team.generation > grant.generation:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_retirement.py::test_the_next_team_keeps_its_folder_without_the_entry_and_in_another_bucket

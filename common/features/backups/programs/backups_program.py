@@ -14,7 +14,9 @@ import msgspec
 from common.features.backups.formats.listing import LATEST, StoredSnapshot, select_snapshot
 from common.features.backups.formats.report import (
     CHECKS_SKIPPED,
+    EXPIRE_RETIRED_ACTION,
     PROGRAM,
+    RETIRE_ACTION,
     Check,
     CopyResult,
     Report,
@@ -35,6 +37,12 @@ from common.features.backups.programs.expiry import EXPIRE_ACTION, ExpiryFormat,
 from common.features.backups.programs.list_program import ListRequest
 from common.features.backups.programs.location_records import read_locations
 from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat, add_prune_options, prune_action
+from common.features.backups.programs.retirement import (
+    RETIREMENT_ACTIONS,
+    add_retirement_options,
+    expire_retired,
+    record_retirement,
+)
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
 from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
@@ -81,7 +89,7 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     add(
         "--action",
         required=True,
-        choices=("verify", "copy", "download", "locations", EXPIRE_ACTION, *PRUNE_ACTIONS),
+        choices=("verify", "copy", "download", "locations", EXPIRE_ACTION, *PRUNE_ACTIONS, *RETIREMENT_ACTIONS),
         help="what to do",
     )
     add_bucket_options(command)
@@ -104,6 +112,7 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     )
     add_download_options(command)
     add_prune_options(command)
+    add_retirement_options(command)
     add_expiry_options(command)
     backups.expiry.add_options(command)
     add_termination_log_option(command)
@@ -121,7 +130,11 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
             return read_locations(storage, request.prefix)
         if options.action == EXPIRE_ACTION:
             return _expire(backups, storage, request, options)
+        if options.action == RETIRE_ACTION:
+            return record_retirement(storage, options)
         snapshots = backups.list_(storage, request)
+        if options.action == EXPIRE_RETIRED_ACTION:
+            return expire_retired(backups.pruning, storage, snapshots, options)
         if options.action in PRUNE_ACTIONS:
             return write_report(prune_action(backups.pruning, storage, snapshots, options))
         if options.action == "copy" and options.scheduled:

@@ -24,6 +24,7 @@ from common.features.backups.recovery.search import (
     NewestBackup,
     SearchJob,
 )
+from common.features.backups.retirement.observe import observe_retirement
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
@@ -76,6 +77,7 @@ def observe_search(
         seed=seed,
         predecessor_exists=exists,
         reported=_reported(resource),
+        retirement=observe_retirement(key, resource, world, (at.pod_labels for at in by_job.values())),
         recent=young and not world.offline,
         has_class=resource.class_record is not None and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,

@@ -44,6 +44,7 @@ from common.workload import names
 
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
+_AFTER_RETIREMENT = "The cluster started empty, because the earlier one with its name was retired"
 _HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster has restored or existing data")
 
 
@@ -100,7 +101,12 @@ def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, 
     reported = search.reported
     has_data = origin == "data" or search.inherits_data
     if not has_data and _started_empty(search):
-        return Condition(EARLIER_BACKUPS_IGNORED, "False", STARTED_EMPTY, "The cluster started empty on request")
+        return Condition(
+            EARLIER_BACKUPS_IGNORED,
+            "False",
+            STARTED_EMPTY,
+            "The cluster started empty on request" if search.request.empty else _AFTER_RETIREMENT,
+        )
     is_due = search.recent or (search.has_class and search.empty_start is None)
     if reported is None and not (search.locations and (is_due or search.jobs)):
         return None
@@ -358,12 +364,12 @@ def _delete(search: BackupSearch, name: str, why: str) -> Step:
 def _search_job(name: str, at: Location, search: BackupSearch, application: SearchDriver, *, awaited: bool) -> Manifest:
     key = search.key
     meta = search.meta
-    takes_over = awaited and application.takes_over_prefix and at.role == "schedule"
+    takes_over = application.takes_over_prefix and at.role == "schedule"
     query = {
         "newest": True,
         "owner-uid": meta.uid,
         "running-since": None if awaited or at.role == "followed" else meta.creation_timestamp,
-        "take-over": f"{key.namespace}/{key.name}" if takes_over else None,
+        "take-over" if awaited else "succeed-retired": f"{key.namespace}/{key.name}" if takes_over else None,
     }
     template = listing_template(at, application.package, key.namespace, search.image, query, DEADLINE_SECONDS)
     job = build_job(name, msgspec.structs.replace(template, owner=search.owner))

@@ -29,6 +29,7 @@ from common.features.backups.lineage.decision import Action, Decision, Intent, P
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.features.backups.lineage.request import Request
 from common.features.backups.lineage.summary import unpack
+from common.features.backups.retirement.observation import ObservedRetirement
 from common.json_types import JsonMapping
 from common.keys import user_keys
 from common.kube.objects import ObjectMeta
@@ -173,6 +174,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Whether a standby is to be promoted."""
     ancestry: Ancestry | None = None
     """Where the cluster got its data, if that is known."""
+    retirement: ObservedRetirement = ObservedRetirement()
     ignored_request: bool = False
     """Whether the application's own list of restores shows that none was for the request."""
 
@@ -196,8 +198,15 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
             request = replace(request, is_new=True)
         decision = self._decide(request)
         if decision.action is Action.START_EMPTY:
-            return replace(decision, ancestry=request.empty_start(timestamp(self.now)))
+            follows_retired = any(found and found.has_retired for found in self.inventories.values())
+            return replace(decision, ancestry=self.start_over if request.empty or follows_retired else None)
         return replace(decision, action=Action.WAIT) if self.removed_annotation else decision
+
+    @property
+    def start_over(self) -> Ancestry:
+        """The ancestry of a cluster that starts empty now, beside backups that were given up or retired."""
+        now = timestamp(self.now)
+        return Ancestry(time=now, request=self.request.digest or "retired", started_over=now)
 
     @cached_property
     def recovery(self) -> Decision:

@@ -131,6 +131,7 @@ nav:
       - Work with a copy: copies.md
       - Recover a lost cluster: disaster-recovery.md
       - The life of a database: lifecycle.md
+      - Retire a cluster or a team: retirement.md
       - Change where backups go: backup-locations.md
       - Prove recoverability: recoverability.md
       - Configure Jobs: jobs.md

@@ -20,8 +20,10 @@ from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
 from common.control.upkeep import CombinedUpkeep, Upkeep
 from common.features.classes.admission import recovers_elsewhere
+from common.features.classes.backups.defaults import with_generation
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
+from common.features.classes.backups.surveyor import Surveyor
 from common.features.classes.choice import Choice, choose, is_default
 from common.features.classes.limits import is_new
 from common.features.classes.observe import crd_defaults, has_objects, observe_class, observe_missed_class
@@ -52,12 +54,14 @@ def with_classes(operator: Operator, containers: Collection[str]) -> Operator:
     if kind is None:
         return operator
     classes = Classes(kind, operator.shape_status, containers)
-    return dataclasses.replace(operator, classes=classes, upkeep=partial(_upkeep, operator.name, kind))
+    return dataclasses.replace(operator, classes=classes, upkeep=partial(_upkeep, operator, kind, classes))
 
 
-def _upkeep(operator: str, kind: Kind, world: World, client: Client) -> Upkeep:
+def _upkeep(operator: Operator, kind: Kind, classes: Classes, world: World, client: Client) -> Upkeep:
     return CombinedUpkeep(
-        *(keeper(operator, kind, world, client) for keeper in (BackupAccessKeeper, SourceAccessKeeper))
+        BackupAccessKeeper(operator.name, kind, classes.generations, world, client),
+        SourceAccessKeeper(operator.name, kind, world, client),
+        Surveyor(operator.package or operator.name.replace("-", "_"), kind, world, client),
     )
 
 
@@ -73,6 +77,8 @@ class Classes(ClassHook[World]):
         self._kind = kind
         self._shape_status = shape_status
         self._violations = partial(observe_violations, containers=containers)
+        self.generations: dict[str, str] = {}
+        """By the UID of a cluster, the generation of its namespace, from its discovery until it is recorded."""
 
     def watch(self, world: World) -> None:
         """Requeue the clusters of a class when its spec changes."""
@@ -170,6 +176,9 @@ class Classes(ClassHook[World]):
     async def _next_record(self, key: Key, cluster: CustomResource, world: World) -> ClassRecord | None:
         record = (await self.choice(key, cluster, world)).record
         previous = cluster.class_record
+        if record is not None and previous is not None and previous.backups and previous.sequence == record.sequence:
+            generation = self.generations.pop(cluster.metadata.uid, "")
+            return with_generation(record, generation, cluster) if generation else record
         if record is None or (previous is not None and previous.sequence == record.sequence):
             return record
         record = with_backup_trial(record, cluster, world.now)

@@ -459,3 +459,24 @@
     before: 'if not source.recovery_point:'
     after: 'if False:'
   caught_by: tests/conformance/test_renamed_manifests.py::test_a_predecessor_without_a_backup_is_still_data_loss[etcd]
+
+- name: The next cluster with a retired name recovers the retired backups
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: 'if not records:'
+    after: 'if True:'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_cluster_that_existed_is_hidden_and_deleted
+
+- name: A retirement names a cluster that was created later
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: 'return (uids - {""} or uids) <= existed'
+    after: 'return True'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_cluster_that_existed_is_hidden_and_deleted
+
+- name: The next owner of a name withdraws the retirement of the earlier one
+  edits:
+  - file: common/features/backups/retirement/records.py
+    before: 'if uid in one.uids and not one.withdrawn'
+    after: 'if not one.withdrawn'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_only_the_marked_cluster_withdraws_its_retirement

@@ -183,7 +183,7 @@
 - name: A withdrawn consent applies again once the source is deleted
   edits:
   - file: common/features/classes/backups/folder.py
-    before: "if readers != (await self.readers() or ()):"
+    before: "if readers != await self.readers():"
     after: "if readers:"
   caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_withdrawal_ends_the_access_and_outlives_the_cluster
 
@@ -207,3 +207,10 @@
     before: "if request.clone and use is Use.NEW:"
     after: "if request.clone:"
   caught_by: tests/conformance/recoverable/test_other_namespace.py::test_a_clone_needs_consent_and_then_has_a_history_of_its_own
+
+- name: The next team gets the folder of the retired one
+  edits:
+  - file: common/features/classes/backups/delivery.py
+    before: 'if team.generation > grant.generation:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_retirement.py::test_the_next_team_keeps_its_folder_without_the_entry_and_in_another_bucket

@@ -12,6 +12,8 @@ from common.features.backups.formats.result import BaseResult
 PROGRAM = "backups"
 CHECK_ACTION = "check"
 SNAPSHOT_MISSING = "SnapshotMissing"
+RETIRE_ACTION = "retire"
+EXPIRE_RETIRED_ACTION = "expire-retired"
 CHECKS_SKIPPED = "ChecksSkipped"
 DOWNLOAD_PORT = 8471
 FRAME_HEADER_BYTES = 4

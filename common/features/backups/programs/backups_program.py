@@ -15,7 +15,9 @@ from common.features.backups.formats.listing import LATEST, StoredSnapshot, sele
 from common.features.backups.formats.report import (
     CHECK_ACTION,
     CHECKS_SKIPPED,
+    EXPIRE_RETIRED_ACTION,
     PROGRAM,
+    RETIRE_ACTION,
     SNAPSHOT_MISSING,
     Check,
     CopyResult,
@@ -37,6 +39,12 @@ from common.features.backups.programs.expiry import EXPIRE_ACTION, ExpiryFormat,
 from common.features.backups.programs.list_program import ListRequest
 from common.features.backups.programs.location_records import read_locations
 from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat, add_prune_options, prune_action
+from common.features.backups.programs.retirement import (
+    RETIREMENT_ACTIONS,
+    add_retirement_options,
+    expire_retired,
+    record_retirement,
+)
 from common.features.backups.programs.storage_check import add_check_options, check_storage
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
@@ -83,7 +91,16 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     add(
         "--action",
         required=True,
-        choices=("verify", "copy", "download", "locations", CHECK_ACTION, EXPIRE_ACTION, *PRUNE_ACTIONS),
+        choices=(
+            "verify",
+            "copy",
+            "download",
+            "locations",
+            CHECK_ACTION,
+            EXPIRE_ACTION,
+            *PRUNE_ACTIONS,
+            *RETIREMENT_ACTIONS,
+        ),
         help="what to do",
     )
     add_bucket_options(command)
@@ -106,6 +123,7 @@ def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     )
     add_download_options(command)
     add_prune_options(command)
+    add_retirement_options(command)
     add_expiry_options(command)
     add_check_options(command)
     backups.expiry.add_options(command)
@@ -124,9 +142,13 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
             return read_locations(storage, request.prefix)
         if options.action == EXPIRE_ACTION:
             return _expire(backups, storage, request, options)
+        if options.action == RETIRE_ACTION:
+            return record_retirement(storage, options)
         snapshots = backups.list_(storage, request)
         if options.action == CHECK_ACTION:
             return check_storage(storage, snapshots, options)
+        if options.action == EXPIRE_RETIRED_ACTION:
+            return expire_retired(backups.pruning, storage, snapshots, options)
         if options.action in PRUNE_ACTIONS:
             return write_report(prune_action(backups.pruning, storage, snapshots, options))
         if options.action == "copy" and options.scheduled:

@@ -54,7 +54,7 @@ async def obtain(grant: Grant, place: ClassDestination, source: Secret, secrets:
         _require_own_service_account(source, await secrets.of_other_namespaces(namespace))
     if place.bucket is None:
         return Credentials(_provided(place, source))
-    folder = Folder.of(bucket_config(grant, place), place.folder(namespace), source.data.get(CA, b""))
+    folder = Folder.of(bucket_config(grant, place), place.folder(grant.folder_name), source.data.get(CA, b""))
     keys = _access_keys(source)
     expires = None
     if (sts := place.sts) is not None:
@@ -84,7 +84,7 @@ async def obtain_for_reader(grant: Grant, reader: str, source: Secret, secrets: 
     keys = _access_keys(source)
     expires = None
     if place.sts is None:
-        await check_confinement(keys, replace(own, path=place.folder(grant.namespace)))
+        await check_confinement(keys, replace(own, path=place.folder(grant.folder_name)))
     else:
         role = replace(_role(place.sts, f"triad-{reader}", MIN_SESSION_SECONDS), read_only=True)
         keys, expires = await assume_role(keys, role, own)

@@ -9,6 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.features.backups.lineage.model import Branch
+from common.features.classes.backups.api import ClassRetirement
 from common.resources.kind import CustomResource, Kind
 
 FOLDER_TAKEN = "FolderTaken"
@@ -26,18 +27,25 @@ class FolderOwner(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
 
 
 class Decision(Struct, frozen=True):
-    """The `backupOwner` of a class."""
+    """What a class says about its folders. It waits for no rollout."""
 
     class_name: str
     """With its kind, such as `EtcdClass standard`."""
     owner: str | None
     """Empty if the field is not set, and None if the class is missing or invalid."""
+    retired: tuple[ClassRetirement, ...] = ()
+
+    @classmethod
+    def of(cls, cluster_class: CustomResource) -> Decision:
+        """Return what a class says."""
+        name = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
+        spec = cluster_class.spec
+        return cls(name, None) if spec is None else cls(name, spec.backup_owner or "", tuple(spec.retired))
 
 
 def class_decision(class_kind: Kind, name: str, found: CustomResource | None) -> Decision:
     """Return the decision of the class with this name."""
-    owner = None if found is None or found.spec is None else found.spec.backup_owner or ""
-    return Decision(f"{class_kind.resource.kind} {name}", owner)
+    return Decision(f"{class_kind.resource.kind} {name}", None) if found is None else Decision.of(found)
 
 
 class Claimant(Struct, frozen=True, kw_only=True):

@@ -21,6 +21,7 @@ from common.features.classes.backups.granted_secrets import GrantedSecrets, time
 from common.features.classes.backups.keys import namespace_keys
 from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, class_decision, refusal
 from common.features.classes.backups.platform_secrets import SECRET_MISSING, SECRET_UNUSABLE, PlatformSecrets, Purpose
+from common.features.classes.backups.retirement import current_history
 from common.keys import class_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
@@ -101,17 +102,20 @@ class SourceDelivery:
         return grant, source.class_record.name
 
     async def _find_deleted(self, namespace: str, name: str) -> tuple[Grant, str] | None:
-        """The consent of a cluster that is gone is in its folder."""
+        """The consent of a cluster that is gone is in its folder, and ends with a retirement."""
         unreadable = None
         for cluster_class in sorted(self._world.custom[self._class_kind.key], key=lambda one: one.metadata.name):
             if cluster_class.spec is None or cluster_class.spec.backups is None:
                 continue
-            grant = replace(Grant.of(cluster_class.spec.backups, self._cluster), namespace=namespace, name=name)
+            backups = cluster_class.spec.backups
+            application = Grant.of(backups, self._cluster).application
             try:
-                if self._reader in (await (await self._folder(grant)).readers() or ()):
-                    return grant, cluster_class.metadata.name
+                history = await current_history(backups, namespace, application, name, self._world, self._lookup)
+                folder = await self._folder(history.grant)
+                if not history.is_retired and self._reader in await folder.readers():
+                    return history.grant, cluster_class.metadata.name
             except Failure as failure:
-                if failure.reason != SECRET_MISSING or grant.backups.destination.sts is not None:
+                if failure.reason != SECRET_MISSING or backups.destination.sts is not None:
                     unreadable = failure
         if unreadable is not None:
             raise unreadable
@@ -124,7 +128,7 @@ class SourceDelivery:
         destination = replace(grant.destination(place), secret_name=self._credentials_name)
         if (root := grant.backups.client_encryption) is not None:
             root_keys = await self._platform.read(root.secret_name, Purpose.ENCRYPTION)
-            keys = namespace_keys(root_keys, grant.namespace, {}).data
+            keys = namespace_keys(root_keys, grant.folder_name, {}).data
             existing = await self._secrets.read(self._keys_name)
             if existing is None or existing.data != keys:
                 await self._secrets.write(self._keys_name, keys, existing)

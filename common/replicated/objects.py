@@ -12,6 +12,7 @@ from common.control.key import Key
 from common.control.objects.closed_service import closing_selector, must_be_closed
 from common.control.plan import Manifest
 from common.features.backups.api import Destination, SnapshotSchedule
+from common.features.backups.recovery.carried_out import with_carried_out
 from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.features.backups.workloads.arguments import (
     bucket_options,
@@ -346,4 +347,5 @@ def _lineage_options(observed: ClusterObservation) -> dict[str, object]:
     restored = recorded(observed)
     sizes = (member.pvc.least for member in observed.members if member.pvc)
     grown = grown_volume_bytes(desired_volume(observed).size, sizes)
-    return lineage_options(observed.resource.metadata.annotations, restored.ancestry if restored else None, grown)
+    meta = observed.resource.metadata
+    return lineage_options(meta.annotations, with_carried_out(restored.ancestry if restored else None, meta), grown)

@@ -105,10 +105,18 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
 
 
+class Rename(Struct, rename="camel", frozen=True, kw_only=True):
+    """Renames the restored indices, so that they do not conflict with existing ones."""
+
+    pattern: Annotated[str, doc("Regular expression, such as (.+)."), Meta(min_length=1, max_length=255)]
+    replacement: Annotated[str, doc("New name, such as restored-$1."), Meta(min_length=1, max_length=255)]
+
+
 class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     """Selects a snapshot, and what a new cluster takes from it."""
 
     indices: Indices = []
+    rename: Rename | None = None
     include_global_state: IncludeGlobalState = None
     feature_states: FeatureStates = []
     optional: OptionalRestore = False

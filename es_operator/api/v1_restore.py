@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from msgspec import Meta, Struct
+from msgspec import Struct
 
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
 from common.sdk.backups import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
@@ -13,18 +13,12 @@ from es_operator.api.snapshots import (
     FeatureStates,
     IncludeGlobalState,
     Indices,
+    Rename,
     RestoredParts,
     RestoreSource,
     SkippedParts,
 )
 from es_operator.api.v1 import ElasticsearchClusterSpec
-
-
-class Rename(Struct, rename="camel", frozen=True, kw_only=True):
-    """Renames the restored indices, so that they do not conflict with existing ones."""
-
-    pattern: Annotated[str, doc("Regular expression, such as (.+)."), Meta(min_length=1, max_length=255)]
-    replacement: Annotated[str, doc("New name, such as restored-$1."), Meta(min_length=1, max_length=255)]
 
 
 class ElasticsearchRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -28,6 +28,7 @@ from common.sdk.backups import (
     without_empty,
 )
 from common.sdk.certificates import CA_BUNDLE, CERTIFICATE
+from common.sdk.recovery import with_carried_out
 from common.sdk.resources import label_keys
 from common.sdk.workload import as_mapping, merge_pod_template, owner_reference, standard_labels, without_fixed_ids
 from es_operator.api import enterprises_v1
@@ -224,7 +225,7 @@ def job_target(observed: Observation) -> JobTarget:
 def _lineage_options(observed: Observation) -> dict[str, object]:
     volumes = [json.dumps(volume) for volume in grown_volumes(observed).items()]
     return {
-        **lineage_options(observed.meta.annotations, restored_ancestry(observed)),
+        **lineage_options(observed.meta.annotations, with_carried_out(restored_ancestry(observed), observed.meta)),
         "volume": volumes,
         "cluster-id": observed.current_uuid or None,
     }

@@ -16,7 +16,7 @@ from common.sdk.backups import (
     run_operation,
     snapshot_operations,
 )
-from common.sdk.control import RECONCILE_FAILED
+from common.sdk.control import RECONCILE_FAILED, may_run
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.backup.objects import RESTORE_APPLICATION, VERIFICATION_LABEL
 from es_operator.backup.observation import BackupObservation
@@ -38,7 +38,8 @@ def _restores(key: Key, world: World) -> Iterator[Operation]:
             continue
         job = world.store(JOB).get(key.namespace, on_demand_job_name(restore.metadata, RESTORE_JOB_SUFFIX))
         if job is None:
-            yield run_operation(OperationType.RESTORE, restore.metadata, obstacle=_obstacle(restore, world.now))
+            if may_run(restore, world):  # a blocked one would open a waiting cluster, or keep a recovered one closed
+                yield run_operation(OperationType.RESTORE, restore.metadata, obstacle=_obstacle(restore, world.now))
         elif job.end is None:
             yield _started_restore(key, restore, job, world)
 

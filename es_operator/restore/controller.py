@@ -301,6 +301,7 @@ def _seed(observed: RestoreObservation) -> RestoreFrom:
     return RestoreFrom(
         **asdict(spec.source),
         indices=spec.indices,
+        rename=spec.rename,
         include_global_state=spec.include_global_state,
         feature_states=spec.feature_states,
         id=observed.request_id,

@@ -56,13 +56,12 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
             requested = RestoreFrom()  # what was taken from a source does not limit the cluster's own history
         destination = replace(found.location.destination, prefix=found.backup.prefix)
         before = timestamp(observed.now)
-        requested = replace(requested, optional=False, branch=None, destination=destination, before=before)
+        requested = replace(requested, optional=False, destination=destination, before=before)
         annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
-    source = {name: value for name, value in source.items() if name not in ("optional", "id")}
+    source = {name: value for name, value in source.items() if name not in ("optional", "id", "branch")}
     contents = without_empty({field: source.pop(field) for field in ("indices", "featureStates")})
-    if "includeGlobalState" in source:
-        contents["includeGlobalState"] = source.pop("includeGlobalState")
+    contents |= {field: source.pop(field) for field in ("rename", "includeGlobalState") if field in source}
     if _restores_everything(observed, requested):
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}
@@ -91,7 +90,8 @@ def _recovery_sources(observed: Observation) -> RecoverySources:
 
 def _restores_everything(observed: Observation, requested: RestoreFrom) -> bool:
     supported = observed.version is not None and observed.version.has_feature_states
-    return supported and not requested.feature_states and set(requested.indices) <= {"*", "_all"}
+    is_plain = not requested.feature_states and requested.rename is None
+    return supported and is_plain and set(requested.indices) <= {"*", "_all"}
 
 
 def await_backup_search(observed: Observation) -> Plan | None:

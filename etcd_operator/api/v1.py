@@ -298,7 +298,7 @@ class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
     predecessor: PredecessorName = None
     ignore_promotion: Annotated[
         Timestamp | None,
-        doc("With optional or predecessor, the time of a standby's promotion despite which it is restored."),
+        doc("The time of a standby's promotion despite which a recovery restores the cluster's backups."),
     ] = None
 
     def __post_init__(self) -> None:

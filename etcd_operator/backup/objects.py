@@ -25,6 +25,7 @@ from common.sdk.backups import (
     with_container_user,
     without_empty,
 )
+from common.sdk.recovery import with_carried_out
 from common.sdk.resources import PasswordSource
 from common.sdk.workload import standard_labels
 from etcd_operator.api import coreos_v1beta1
@@ -201,7 +202,7 @@ def history_options(observed: Observation) -> dict[str, object]:
         "quota-bytes": None if quota in (0, ETCD_QUOTA_BYTES) else quota,
         "former-owner": list(state.former_owners(observed.meta.uid)),
         "ignore-promotion": ignored_promotion(observed) or None,
-        **lineage_options(annotations, state.history.ancestry, grown_bytes(observed)),
+        **lineage_options(annotations, with_carried_out(state.history.ancestry, observed.meta), grown_bytes(observed)),
     }
 
 

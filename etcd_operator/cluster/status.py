@@ -7,7 +7,7 @@ import msgspec
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.sdk.certificates import HANDSHAKE_FAILED
 from common.sdk.control import ServiceState, closed_condition
-from common.sdk.recovery import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
+from common.sdk.recovery import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED, with_carried_out
 from common.sdk.resize import RESIZE_BLOCKED_REASONS
 from common.sdk.volumes import VOLUMES_BLOCKED_REASONS, terminating_pvcs_condition
 from etcd_operator.api import coreos_v1beta1
@@ -256,7 +256,7 @@ def _ignored_restore_from(observed: Observation) -> str:
         return ""
     if requested.optional or known.is_finished(restore_from_id(observed.meta.uid, requested)):
         return ""
-    ancestry = observed.history.ancestry
+    ancestry = with_carried_out(observed.history.ancestry, observed.meta)
     if requested.empty == "Always" or (ancestry and observed.backup_search.request.has_started(ancestry)):
         return ""
     field = "spec.restore" if observed.key.kind == coreos_v1beta1.KIND.key else "spec.restoreFrom"

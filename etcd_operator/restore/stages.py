@@ -168,7 +168,10 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
     selected = run.outcome.chosen
     if selected.ancestry is not None:
-        selected = replace(selected, ancestry=selected.ancestry.after(source.ancestry))
+        ancestry = selected.ancestry.after(source.ancestry)
+        if source.ancestry is not None and source.ancestry.forks:  # unlike the Job, the search knows of a handover
+            ancestry = replace(ancestry, remote_parent=source.ancestry.remote_parent)
+        selected = replace(selected, ancestry=ancestry)
     elif source.ancestry is not None and not source.ancestry.forks:  # a snapshot that triad did not take
         selected = replace(selected, ancestry=source.ancestry)
     state, reason = _initial_state(observed, _planned_restore(observed, request, source, selected))

@@ -74,7 +74,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     spec |= {**subject.feature.restore_fields(request), **own}
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
-    if target.template is not None and not (target.copy_of or options.dry_run):
+    if not (target.copy_of or options.dry_run):
         # It is known to be new, so it waits for no search of the cluster's own destinations, which may be lost.
         annotations[user_keys.RUN] = manifest["metadata"]["name"]
     if annotations:

@@ -134,6 +134,8 @@ class Bookkeeper:
             resource = await self._annotate_all(resource, plan.annotations)
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
+        elif one_shot.ran_before_loss(resource, self._world):
+            await self._add_to_history(resource, timestamp(self._world.now))
         return await self._record_availability(resource, plan), status
 
     async def _record_availability(self, resource: CustomResource, plan: Plan) -> CustomResource:

@@ -1,7 +1,8 @@
 """Snapshots and restores run once, even if their resource is re-created. Pure.
 
 Backup tools keep annotations and drop the status, so an annotation holds a copy of the final status. A manifest in Git
-has neither, so successful restores are also listed in a history ConfigMap that outlives them.
+has neither, so successful restores are also listed in a history ConfigMap that outlives them, and in
+the cluster's backups, which outlive the namespace.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from common.keys import core_keys, user_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
-from common.text import epoch
+from common.workload.carried_out import DIGEST_LENGTH, CarriedOut
 from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE_LABEL
 from common.workload.payload import stored_data
@@ -30,10 +31,10 @@ RUN_ANNOTATION = user_keys.RUN
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 HISTORY_ENTRIES = 1000  # for each namespace and application
 RECHECK_SECONDS = 60.0
-SYNC_SECONDS = 3600.0
-"""How long after a cluster a tool may still be applying the other manifests of a lost namespace."""
+SEARCH_POLL_SECONDS = 5.0
 _BEFORE_START = ("", "Pending", "Verifying")
-_WITHOUT_EARLIER_DATA = ("NoEarlierBackups", "StartedEmpty")
+_SEARCHING = "SearchingBackups"
+_UNFINISHED_SEARCH = (None, _SEARCHING, "BackupSearchFailed")
 _VELERO = "velero.io/restore-name"
 _TOOL_MARKERS = frozenset(
     {
@@ -81,9 +82,12 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
         return _result(record.status)
     if one_shot.overwrites is None:
         return None
-    if (cluster := _recovered_cluster(resource, one_shot.overwrites(resource), world)) is not None:
-        finding = f"It arrived with {cluster.name}, which has earlier data, so it may have run before that was lost"
-        return block_repeat("Imported", finding, f"the UID of the cluster, {cluster.uid}")
+    if ran_before_loss(resource, world):
+        plan = block_repeat("AlreadyRestored", "The backups record that a restore with this name and spec has run")
+        # Without a record of its own, the history ConfigMap blocks it even if the cluster's resource is recreated.
+        return msgspec.structs.replace(plan, annotations={ANNOTATION: None})
+    if (waiting := _await_search(resource, world)) is not None:
+        return waiting
     if record is not None and record.uid == meta.uid:
         return None
     run = meta.annotations.get(RUN_ANNOTATION, "")
@@ -95,34 +99,76 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
     deliberate = one_shot.reuses_name and not is_tool_managed(resource)
     if finished is None or deliberate or not _has_data(one_shot.overwrites(resource), meta.namespace, world):
         return None
-    return block_repeat("AlreadyRestored", f"A restore with this name and spec already succeeded at {finished}")
+    return block_repeat("AlreadyRestored", f"A restore with this name and spec had already run by {finished}")
 
 
-def _recovered_cluster(restore: CustomResource, name: str, world: World) -> ObjectMeta | None:
-    """Return the new cluster whose earlier data a restore from Git would replace. The history was lost with it.
+def ran_before_loss(resource: CustomResource, world: World) -> bool:
+    """Whether the backups that a restore's cluster has found record that the same restore has run."""
+    cluster = _target(resource, world)
+    return cluster is not None and _digest(resource) in CarriedOut.of(cluster.metadata).inherited
 
-    The consent names that very cluster, so it is safe to leave in Git.
+
+def started_restores(cluster: ObjectMeta, world: World) -> tuple[str, ...]:
+    """Return the digests of a cluster's restores that have started and may be in Git, the newest first.
+
+    The first backup after a restore can precede its result, and one that has failed may succeed the next time.
     """
-    meta = restore.metadata
-    if not is_tool_managed(restore) or meta.controller or restore.status.get("phase", "") not in _BEFORE_START:
+    runs = (run for store in world.custom.values() for run in store.of((cluster.namespace, cluster.name)))
+    restores = (run for run in runs if run.kind.family == "restore" and run.metadata.controller is None)
+    started = (one for one in restores if not _is_before_start(one) or identity(one) in history(one, world))
+    return tuple(map(_digest, sorted(started, key=lambda one: one.metadata.creation_timestamp, reverse=True)))
+
+
+def _target(resource: CustomResource, world: World) -> CustomResource | None:
+    """Return the cluster whose data a restore from Git is about to replace, unless that restore has created it."""
+    one_shot = resource.kind.one_shot
+    if one_shot is None or one_shot.overwrites is None or resource.spec is None or one_shot.reuses_name:
         return None
-    for cluster in filter(None, (store.get(meta.namespace, name) for store in world.custom.values())):
-        found = cluster.metadata
-        search = cluster.condition("EarlierBackupsIgnored")
-        if not search or search.get("reason") in _WITHOUT_EARLIER_DATA:
-            continue
-        came_with_it = epoch(meta.creation_timestamp) < epoch(found.creation_timestamp) + SYNC_SECONDS
-        is_creator = found.annotations.get(core_keys.RESTORE_UID) == meta.uid
-        if came_with_it and not is_creator and meta.annotations.get(RUN_ANNOTATION) != found.uid:
-            return found
-    return None
+    if resource.metadata.controller is not None or not _is_before_start(resource):
+        return None
+    meta = resource.metadata
+    name = one_shot.overwrites(resource)
+    namesakes = filter(None, (store.get(meta.namespace, name) for store in world.custom.values()))
+    clusters = (one for one in namesakes if one.kind.accepted_spec)
+    return next((one for one in clusters if one.metadata.annotations.get(core_keys.RESTORE_UID) != meta.uid), None)
 
 
-def block_repeat(code: str, finding: str, value: str = 'a new value, such as "2"') -> Plan:
+def _is_before_start(restore: CustomResource) -> bool:
+    return restore.status.get("phase", "") in _BEFORE_START
+
+
+def _digest(restore: CustomResource) -> str:
+    return identity(restore)[:DIGEST_LENGTH]
+
+
+def _await_search(restore: CustomResource, world: World) -> Plan | None:
+    """Only the backups of a new cluster tell whether a restore has run. The `triad` command makes only new ones."""
+    cluster = _target(restore, world)
+    if cluster is None or world.offline or world.is_preview or not getattr(cluster.spec, "snapshots", None):
+        return None
+    found = cluster.metadata
+    has_started = core_keys.INVENTORY in found.annotations or _has_pvcs(found.name, found.namespace, world)
+    is_searching = cluster.condition("EarlierBackupsIgnored").get("reason") in _UNFINISHED_SEARCH
+    is_new = restore.metadata.annotations.get(RUN_ANNOTATION) in (found.uid, restore.metadata.name)
+    if has_started or is_new or not is_searching:
+        return None
+    message = (
+        f"Waiting for {found.name} to search its backups, which record whether this restore has run before. "
+        f"To run it at once, set the annotation {RUN_ANNOTATION} to {found.uid}"
+    )
+    return Plan(
+        conditions=(Condition("Succeeded", "Unknown", _SEARCHING, message),),
+        status={"phase": "Pending", "message": message},
+        reasons=(Reason(_SEARCHING, message),),
+        requeue_after=SEARCH_POLL_SECONDS,
+    )
+
+
+def block_repeat(code: str, finding: str) -> Plan:
     """Return the plan that blocks a repeated restore and explains how to repeat it deliberately."""
     message = (
         f"{finding}. It is blocked because it would overwrite newer data. "
-        f"To run it again, set the annotation {RUN_ANNOTATION} to {value}. Otherwise delete it."
+        f'To run it again, set the annotation {RUN_ANNOTATION} to a new value, such as "2". Otherwise delete it.'
     )
     return Plan(
         conditions=(Condition("Succeeded", "Unknown", code, message), Condition("Accepted", "False", code, message)),
@@ -187,7 +233,12 @@ def _result(status: Mapping[str, object]) -> Plan:
 def _has_data(cluster: str, namespace: str, world: World) -> bool:
     """Whether the cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
     resources = (store.get(namespace, cluster) for store in world.custom.values())
-    return any(found is not None and found.kind.accepted_spec for found in resources) or any(
+    exists = any(found is not None and found.kind.accepted_spec for found in resources)
+    return exists or _has_pvcs(cluster, namespace, world)
+
+
+def _has_pvcs(cluster: str, namespace: str, world: World) -> bool:
+    return any(
         pvc.metadata.namespace == namespace and pvc.metadata.labels.get(INSTANCE_LABEL) == cluster
         for pvc in world.store(PVC)
     )

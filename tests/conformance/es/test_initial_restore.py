@@ -3,6 +3,7 @@
 import msgspec
 import pytest
 
+from common.control.reporting.one_shot import history_name
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot
 from common.features.backups.lineage.model import Branch, Inventory, decode_ancestry
 from common.features.backups.programs.list_program import search_result
@@ -248,3 +249,45 @@ def test_restore_with_a_template_that_stayed_in_git_recovers_what_was_written_si
     assert scenario.wait(900, lambda: api.all(CRON_JOB))
     assert [[source.path for source in one.sources] for one in scenario.adapter.restores] == [[own.prefix]] * 2
     assert condition_of(api.require(APPLICATION.restore, "seed"), "Succeeded")["reason"] == "AlreadyRestored"
+
+
+def test_retry_of_a_restore_with_a_template_renames_too(scenario):
+    api = scenario.adapter.api
+    template = scenario.user.manifest["spec"]
+    source = {"destination": template["snapshots"][0]["destination"], "key": "archived"}
+    rename = {"pattern": "(.+)", "replacement": "old-$1"}
+    spec = {"clusterName": "db", "source": source, "rename": rename, "template": template}
+    scenario.adapter.fails = True
+    api.create({"metadata": {"name": "seed"}, "spec": spec}, APPLICATION.restore)
+    assert scenario.wait(900, lambda: at(api.require(APPLICATION.restore, "seed"), "status", "phase") == "Failed")
+    scenario.adapter.fails = False
+    api.delete(APPLICATION.restore, "seed")
+    assert scenario.wait(900, lambda: api.all(CRON_JOB))
+    renames = [(one.rename_pattern, one.rename_replacement) for one in scenario.adapter.restores]
+    assert renames == [("(.+)", "old-$1")] * 2
+
+
+def test_restore_in_place_that_stayed_in_git_neither_runs_again_nor_keeps_the_cluster_closed(scenario):
+    api = scenario.adapter.api
+    restore = {"metadata": {"name": "january"}, "spec": {"clusterName": "db", "source": {"key": "archived"}}}
+
+    def result():
+        return condition_of(api.require(APPLICATION.restore, "january"), "Succeeded")
+
+    scenario.user.submit()
+    assert scenario.wait(900, lambda: api.all(CRON_JOB))
+    api.create(restore, APPLICATION.restore)
+    assert scenario.wait(900, lambda: result().get("status") == "True")
+    scenario.wait(30)
+    api.delete(APPLICATION.restore, "january")
+    api.delete(CONFIG_MAP, history_name(v1_restore.KIND))
+    own = lose_after_backup(scenario)
+
+    scenario.adapter.restores.clear()
+    api.create(restore, APPLICATION.restore)
+    scenario.user.submit()
+    assert scenario.wait(900, lambda: api.all(CRON_JOB))
+    scenario.wait(120)
+    (recovery,) = scenario.adapter.restores
+    assert recovery.sources[0].path == own.prefix
+    assert result()["reason"] == "AlreadyRestored"

@@ -1,11 +1,15 @@
 """Every value of `restoreFrom` stays in Git while the cluster is lost again and again."""
 
 from functools import partial
+from unittest.mock import patch
 
 import pytest
 
+from common.control.reporting.one_shot import history_name
+from common.features.backups.lineage.request import Request
+from common.kube.resource import CONFIG_MAP
 from common.testing.conformance.scenario import open_scenario
-from common.testing.kubernetes.documents import at
+from common.testing.kubernetes.documents import at, condition_of
 from etcd_operator.api import v1_restore
 from tests.conformance.etcd.lineage import EtcdWithLineage
 from tests.conformance.etcd.test_lineage import Sites, destination
@@ -148,27 +152,60 @@ def without_search(run_job, pod):
     return run_job(pod)
 
 
-@pytest.mark.parametrize("comes_first", [True, False])
-def test_restore_in_place_that_stayed_in_git_does_not_overwrite_the_recovered_data(lost, comes_first):
+@pytest.mark.parametrize("order", ["before the cluster", "hours later", "without restoreFrom"])
+def test_restore_in_place_that_stayed_in_git_does_not_overwrite_the_recovered_data(lost, order):
     kind = v1_restore.KIND.resource
-    metadata = {"name": "january", "labels": {"kustomize.toolkit.fluxcd.io/name": "databases"}}
-    restore = {
-        "metadata": metadata,
-        "spec": {"clusterName": "db", "source": {"key": list(lost.adapter.jobs.bucket)[-1]}},
-    }
+    source = {"key": list(lost.adapter.jobs.bucket)[-1]}
+    restore = {"metadata": {"name": "january"}, "spec": {"clusterName": "db", "source": source}}
+
+    def phase():
+        return at(lost.api.require(kind, "january"), "status", "phase")
+
+    def lose_namespace():
+        lost.live_and_get_lost()
+        lost.api.delete(CONFIG_MAP, history_name(v1_restore.KIND))
+
     earlier = set(lost.adapter.acknowledged)
+    lost.adapter.is_writing = False
     lost.user.submit()
-    lost.live_and_get_lost()
-    steps = [partial(lost.api.create, restore, kind), lost.user.submit]
-    for apply in steps if comes_first else reversed(steps):
-        apply()
-        lost.scenario.wait(120)
+    lost.api.create(restore, kind)
+    lost.expect(lambda: phase() == "Succeeded")
+    lost.scenario.wait(30)
+    lost.api.delete(kind, "january")
+    lose_namespace()
+
+    if order == "hours later":
+        lost.user.submit()
+        lost.scenario.wait(3700)
+    lost.api.create(restore, kind)
+    lost.scenario.wait(60)
+    if order == "without restoreFrom":
+        lost.apply("east", restore=None)
+        lost.scenario.wait(300)
+        assert lost.condition("Stalled")["reason"] == "EarlierBackupsExist"
+    lost.apply("east")
+    lost.scenario.wait(300)
+    lost.recreate()
     lost.scenario.wait(300)
     assert earlier < lost.adapter.acknowledged <= set(lost.adapter.read())
-    uid = lost.user.cluster["metadata"]["uid"]
-    assert uid in at(lost.api.require(kind, "january"), "status", "message")
+    assert condition_of(lost.api.require(kind, "january"), "Succeeded")["reason"] == "AlreadyRestored"
 
     lost.adapter.is_writing = False
     lost.adapter.acknowledged = earlier
-    lost.api.patch(kind, "january", {"metadata": {"annotations": {"triad.dev/run": uid}}})
-    lost.expect(lambda: at(lost.api.require(kind, "january"), "status", "phase") == "Succeeded")
+    lost.api.patch(kind, "january", {"metadata": {"annotations": {"triad.dev/run": "2"}}})
+    lost.expect(lambda: phase() == "Succeeded")
+
+
+def test_cluster_whose_restore_recorded_no_request_reports_another_source(lost):
+    """Without the operator's record, it is like a cluster that release 0.4.0 has restored."""
+    seed = {"destination": destination("east")}
+    with patch.object(Request, "stamp", lambda self, ancestry, now: ancestry):
+        create(lost, "west", seed)
+        lost.serve()
+    lost.recreate()
+    lost.serve_and_back_up()
+    assert not lost.condition("RestoreFromPending")
+    lost.apply("west", restore={"destination": destination("north")})
+    lost.expect_condition("RestoreFromPending")
+    lost.apply("west", restore=seed)
+    lost.expect(lambda: not lost.condition("RestoreFromPending"))

@@ -61,13 +61,23 @@ def change_labels(life):
     life.git.labels = {"team": life.adapter.user.unique("team")}
 
 
-def rename(life):
+def change_credentials(life):
+    """The former Secret is deleted."""
+    life.git.secret = life.adapter.user.unique("keys")
+
+
+def back_up_last_writes(life):
     life.is_writing = False
     for schedule in life.git.schedules_in_use():
         schedule.cron = CRONS[0]
     life.sync()
+    life.turns_green()
     life.expect("The last writes get no backup", lambda: (life.recovery_point() or 0) >= max(life.written, default=0))
-    life.git.restore_from = {"predecessor": life.git.name}
+
+
+def rename(life):
+    back_up_last_writes(life)
+    life.git.request({"predecessor": life.git.name})
     life.git.name = life.adapter.user.unique("db")
     life.sync()
     life.is_writing = True
@@ -76,10 +86,28 @@ def rename(life):
 
 def start_over(life):
     """Until the cluster is deleted, the request is pending, and whatever the report says must hold."""
-    life.git.restore_from = {"empty": "Once", "id": life.adapter.user.unique("again")}
+    life.git.request({"empty": "Once", "id": life.adapter.user.unique("again")})
     life.sync()
     life.lose_if_green(life.random.choice((0, 20)), patience=0)
     life.delete_cluster()
+
+
+def restore_named_source(life):
+    """The cluster is recreated from a former destination, which then stays in Git as its source."""
+    life.git.class_name = ""
+    back_up_last_writes(life)
+    schedule = any_schedule(life)
+    source = life.git.destination(schedule)
+    source["prefix"] = source["prefix"] or f"default/{life.git.name}"
+    kept = life.written
+    life.delete_cluster()
+    life.foreign -= kept
+    life.written = kept
+    schedule.folder = life.adapter.user.unique("restored")
+    life.git.request({"destination": source})
+    life.sync()
+    life.is_writing = True
+    life.await_data()
 
 
 EDITS = (
@@ -92,4 +120,5 @@ EDITS = (
     change_labels,
     rename,
     start_over,
+    change_credentials,
 )

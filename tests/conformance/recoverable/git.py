@@ -8,7 +8,6 @@ from common.workload.manifests import encode_data
 from tests.conformance.es.adapter import KEYS
 
 CLASSES = ("gold", "silver")
-SECRET = "keys"
 
 
 @dataclass
@@ -34,10 +33,16 @@ class Git:
     tier: str = "production"
     """The label of the namespace, which the classes select."""
     backup_owner: str | None = None
+    secret: str = "keys"
+    """The name of the Secret with the credentials of the cluster's own schedules."""
 
     @property
     def is_prometheus(self):
         return self.adapter.application.cluster_field == "prometheusName"
+
+    def request(self, fields):
+        """Replace `restoreFrom`, apart from a chosen branch."""
+        self.restore_from = fields | {name: value for name, value in self.restore_from.items() if name == "branch"}
 
     def schedules_in_use(self):
         if self.class_name == "":
@@ -47,7 +52,7 @@ class Git:
     def manifests(self):
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}}
         namespace["metadata"]["labels"] = {"tier": self.tier}
-        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": SECRET}, "data": encode_data(KEYS)}
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": self.secret}, "data": encode_data(KEYS)}
         return [namespace, secret, *map(self._class, CLASSES), *(self._cluster() if self.name else ())]
 
     def _cluster(self):
@@ -68,8 +73,11 @@ class Git:
         ]
 
     def _schedule(self, schedule):
+        return _timing(schedule) | {"destination": self.destination(schedule)}
+
+    def destination(self, schedule):
         prefix = f"{schedule.folder}/{self.name}" if schedule.folder else None
-        return _timing(schedule) | {"destination": {"bucket": schedule.bucket, "prefix": prefix, "secretName": SECRET}}
+        return {"bucket": schedule.bucket, "prefix": prefix, "secretName": self.secret}
 
     def _class(self, name):
         schedule = self.class_schedules[name]

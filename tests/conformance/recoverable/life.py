@@ -4,8 +4,6 @@ import logging
 import re
 from contextlib import ExitStack, contextmanager
 
-import yaml
-
 from common.cli.doctor import survey
 from common.cli.report import collect
 from common.keys import class_keys
@@ -47,7 +45,6 @@ class Life:
         adapter.user = User(self.kubernetes, None, adapter.manifest(), adapter.fields)
         self.git = Git(adapter)
         self._applied = []
-        self._unconfirmed_moves = 0
         self._delete_namespace("default")
         self._install()
 
@@ -125,15 +122,29 @@ class Life:
         self.foreign |= self.written
         self.written = set()
 
+    def advised_branch(self):
+        """Return the branch with which the status asks the user to confirm a move, or None."""
+        message = condition_of(self.adapter.user.cluster, "RestoreFromPending").get("message", "")
+        return next(iter(re.findall(r'branch: "(.*?)"', message)), None)
+
+    def turns_green(self, patience=TIMEOUT_SECONDS):
+        """Wait for a green report, and put what the status advises meanwhile into Git."""
+        self.wait(patience, lambda: self.recovery_point() or self.advised_branch())
+        if not self.recovery_point() and (branch := self.advised_branch()):
+            self.git.restore_from = self.git.restore_from | {"branch": branch}
+            self.sync()
+            self.wait(patience, self.recovery_point)
+        return self.recovery_point() is not None
+
     def lose_if_green(self, delay, patience=TIMEOUT_SECONDS):
         """After the delay, wait for the first green report, and put it to the test. Return whether there was one."""
         self.wait(delay)
-        if not self.wait(patience, self.recovery_point):
+        if not self.turns_green(patience):
             return False
-        self._lose(self.recovery_point(), everything=self.random.random() < 1 / 3)
+        self.lose(self.recovery_point(), everything=self.random.random() < 1 / 3)
         return True
 
-    def _lose(self, recovery_point, *, everything):
+    def lose(self, recovery_point, *, everything):
         """Lose the namespace or the Kubernetes cluster at once, and require that the same manifests bring the data."""
         self.kubernetes.log(f"=== loss of {'everything' if everything else 'the namespace'}")
         self.written = {value for value in self.written if value < recovery_point}
@@ -144,25 +155,10 @@ class Life:
         self._applied = [one for one in self._applied if one["kind"] != "Namespace"]
         self.sync()
         self.await_data()
-        self._unconfirmed_moves += everything
 
     def await_data(self):
-        self.expect("The data does not come back", lambda: self.has_data() or self._branch_after_move())
-        if not self.has_data():
-            self.git.restore_from = self._branch_after_move()
-            self._unconfirmed_moves = 0
-            self.sync()
-            self.expect("The chosen branch does not come back", self.has_data)
+        self.expect("The data does not come back", self.has_data)
         self.written |= set(self.adapter.read())
-
-    def _branch_after_move(self):
-        """A known gap: although the report was green, the next recovery asks whether the move was only a test.
-
-        Return the `restoreFrom` that the message offers for the newest branch.
-        """
-        message = condition_of(self.adapter.user.cluster, "EarlierBackupsIgnored").get("message", "")
-        found = re.search(r"branch (\S+) .*if the later branch was a test .* to (\{.*\})", message)
-        return yaml.safe_load(found[2]) | {"branch": found[1]} if found and self._unconfirmed_moves else None
 
     def _delete_namespace(self, name):
         """It comes back without its labels."""

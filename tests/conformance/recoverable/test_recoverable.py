@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from tests.conformance.recoverable.applications import StrictCache, StrictElasticsearch, StrictEtcd, StrictPrometheus
-from tests.conformance.recoverable.edits import EDITS
+from tests.conformance.recoverable.edits import EDITS, change_bucket, change_credentials, restore_named_source
 from tests.conformance.recoverable.life import OPERATOR_NAMESPACE, open_life
 from tests.conformance.test_objectives import with_the_replicated_application
 
@@ -49,3 +49,15 @@ def test_green_means_recoverable(application, seed, tmp_path):
             edit(life)
             life.sync()
             assert life.lose_if_green(random.choice((0, 0, 20, 200))), f"It does not turn green: {life.conditions()}"
+
+
+@pytest.mark.parametrize("application", ["etcd", "es", "sdk"])
+def test_named_source_gives_way_to_the_history_that_it_began(application, tmp_path):
+    """A Prometheus takes no source in `restoreFrom`."""
+    with open_life(APPLICATIONS[application], tmp_path, Random(application)) as life:
+        create(life, "db")
+        for edit in (restore_named_source, change_bucket, change_credentials):
+            life.kubernetes.log(f"=== {edit.__name__}")
+            edit(life)
+            life.sync()
+            assert life.lose_if_green(200), f"It does not turn green: {life.conditions()}"

@@ -45,6 +45,8 @@ class Intent(Struct, frozen=True, kw_only=True):
     """Whether the descendants of the chosen cluster are only copies, as when that cluster itself asks."""
     ignored_promotion: str = ""
     """The time of a promotion that the user overrules."""
+    exclusive: frozenset[str] = frozenset()
+    """The destinations that only one Kubernetes cluster at a time can read, so that no test gets their backups."""
 
     @classmethod
     def of_recovery(cls, request: Request) -> Intent:
@@ -181,7 +183,7 @@ def _continued(ancestry: Ancestry, parent: Ancestry, request: Request) -> Ancest
 def _recover(intent: Intent, lineage: Lineage, read: Mapping[str, Inventory], now: str) -> Decision:
     """Select the cluster's own history. Among equally new backups, the earlier destination wins."""
     tips = [tip for tip in branch_tips(lineage) if not lineage.is_abandoned(tip)]
-    intent = _with_plain_choice(lineage, intent, tips)
+    intent = _without_outdated_choice(lineage, _with_plain_choice(lineage, intent, tips), tips)
     selected = _select(lineage, intent, tips, read)
     if selected is None:
         unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
@@ -193,9 +195,11 @@ def _recover(intent: Intent, lineage: Lineage, read: Mapping[str, Inventory], no
 
     head = _loaded_by_standby(lineage, selected, read[intent.follows]) if intent.follows else selected
     others = [tip for tip in tips if tip != head and _has_data(lineage, tip)]
-    originals = [
+    unconfirmed = [
         one for one in lineage.possible_originals(head, lineage.cluster(intent.chosen)) if _has_data(lineage, one)
     ]
+    # That settles only this recovery: the original's Kubernetes cluster still has to ask.
+    originals = [one for one in unconfirmed if not lineage.has_moved_here(head, one)]
     left_out = [_newest_source(lineage, other, read) for other in others]
     left_out += (
         replace(_newest_source(lineage, original, read), tested=_last_restore_from(lineage, original, tips))
@@ -209,10 +213,17 @@ def _recover(intent: Intent, lineage: Lineage, read: Mapping[str, Inventory], no
     newest = next(backup for backup in lineage.backups_of(head) if not backup.safety)
     ancestry = lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now)
     ancestry = _continued(ancestry, lineage.last_ancestry(head), intent.request)
+    is_handed_over = any(source.ids == head and source.destination in intent.exclusive for source in sources)
+    remote_parent = ancestry.remote_parent and not is_handed_over
     decision = Decision(
         action=Action.RESTORE,
         sources=sources,
-        ancestry=replace(ancestry, confirmed=bool(lineage.possible_originals(head)) and not originals),
+        ancestry=replace(
+            ancestry,
+            remote_parent=remote_parent,
+            confirmed=bool(lineage.possible_originals(head)) and not unconfirmed,
+            may_be_test=remote_parent or bool(unconfirmed),
+        ),
         left_out=tuple(left_out),
         promotion=promotion,
     )
@@ -252,6 +263,18 @@ def _with_plain_choice(lineage: Lineage, intent: Intent, tips: Sequence[Cluster]
     chosen, _, tested = intent.chosen.partition("@")
     is_current = bool(tested) and tested == _last_restore_from(lineage, lineage.cluster(chosen), tips)
     return replace(intent, chosen=chosen, is_running=intent.is_running or is_current)
+
+
+def _without_outdated_choice(lineage: Lineage, intent: Intent, tips: Sequence[Cluster]) -> Intent:
+    """A choice that stays beside a new source or an empty start must not bring back the history that they gave up."""
+    request = intent.request
+    if not intent.chosen or intent.is_running or (request.seed is None and request.empty is None):
+        return intent
+    chosen = lineage.cluster(intent.chosen)
+    line = (chosen, *(tip for tip in tips if chosen in lineage.ancestors(tip)))
+    last_stored = max((backup.taken for one in line for backup in lineage.backups_of(one)), default=0.0)
+    starts = (epoch(branch.ancestry.time) for branch in lineage.branches if request.has_started(branch.ancestry))
+    return replace(intent, chosen="") if last_stored < min(starts, default=0.0) else intent
 
 
 def _last_restore_from(lineage: Lineage, cluster: Cluster, tips: Sequence[Cluster]) -> str:

@@ -11,6 +11,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from common.features.backups.formats.listing import LATEST, PARTIAL, StoredSnapshot, newest_first, select_snapshot
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.earlier_formats import with_owner_uid
@@ -19,6 +21,8 @@ from common.text import epoch
 
 MAX_UIDS = 3
 MAX_CLOCK_SKEW_SECONDS = 60
+MAX_TEST_SECONDS = 86400
+"""A test usually runs where the real recovery would, so only its length tells it from a move."""
 Cluster = frozenset[str]
 """All known IDs of one cluster. It is empty for the backups that name no owner."""
 
@@ -57,7 +61,8 @@ class Lineage:
             uid = branch.owner.uid
             self._link((uid, *branch.former_uids))
             if branch.ancestry.time:  # a recreated resource records the same restore again
-                self._link((uid, first_uids.setdefault((str(branch.owner), branch.ancestry), uid)))
+                restore = replace(branch.ancestry, restores=())
+                self._link((uid, first_uids.setdefault((str(branch.owner), restore), uid)))
             for fork in branch.ancestry.forks:
                 self._link(fork.ids)
         self._backups: dict[Cluster, list[StoredSnapshot]] = defaultdict(list)
@@ -141,6 +146,14 @@ class Lineage:
                 if not ancestry.confirmed:
                     line.append(parent)
         return list(dict.fromkeys(originals))
+
+    def has_moved_here(self, cluster: Cluster, original: Cluster) -> bool:
+        """Whether a cluster ran in the reader's Kubernetes cluster, and has long outlived its original elsewhere."""
+        if not cluster.isdisjoint(self._remote) or original.isdisjoint(self._remote):
+            return False
+        heirs = (one for one in (cluster, *self.ancestors(cluster)) if original in self.ancestors(one))
+        moved = min(filter(None, map(self.restored_at, heirs)), default=math.inf)
+        return self.backups_of(original)[0].taken <= moved < self.backups_of(cluster)[0].taken - MAX_TEST_SECONDS
 
     def may_be_test(self, owner: Owner, original: Owner) -> bool:
         """Whether an owner may be only a test of the original, in another Kubernetes cluster."""

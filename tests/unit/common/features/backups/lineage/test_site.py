@@ -1,6 +1,7 @@
 """Recovery tests in a second Kubernetes cluster, through the code that the Jobs run."""
 
 import pytest
+from msgspec.structs import replace
 
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage import site
@@ -31,13 +32,13 @@ class Namesakes:
         self.ca_file.unlink(missing_ok=True)
         if kubernetes is not None:
             self.ca_file.write_text(f"CA of {kubernetes}")
-        return backup("", self.hour).taken
+        return backup("", 0).taken + self.hour * 3600
 
     def back_up(self, name, uid=None):
         now = self.enter(self.sites[name])
         owner = Owner(uid=uid or name, namespace="ns", name="db", cluster_id=f"data of {name}")
         claim_prefix(self.bucket, PREFIX, owner, ancestry=self.ancestries.get(name), now=now)
-        self.backups.append(backup(owner.uid, self.hour, cluster_id=owner.cluster_id))
+        self.backups.append(replace(backup(owner.uid, self.hour, cluster_id=owner.cluster_id), time=timestamp(now)))
 
     def search(self, name, kubernetes, choice=""):
         now = self.enter(kubernetes)
@@ -90,6 +91,32 @@ def test_question_is_asked_once_and_its_answer_never_brings_back_old_data(cluste
     choice = clusters.choices(kubernetes)[chosen]
     clusters.recover("real", kubernetes, choice)
     assert clusters.recover("next", kubernetes, choice if stays_in_git else "") == "real"
+
+
+def outlive_production(clusters):
+    clusters.recover("moved", "west")
+    clusters.hour += 24
+    clusters.back_up("moved")
+
+
+def test_cluster_that_has_outlived_its_original_is_recovered_where_it_ran(clusters):
+    outlive_production(clusters)
+    assert clusters.recover("second", "west") == "moved"
+    assert clusters.recover("third", "west") == "second"
+    assert clusters.ancestries["third"].may_be_test
+
+
+@pytest.mark.parametrize("kubernetes", ["east", "north"])
+def test_recovery_of_a_long_test_does_not_vouch_for_it_elsewhere(clusters, kubernetes):
+    outlive_production(clusters)
+    clusters.recover("second", "west")
+    assert set(clusters.choices(kubernetes)) == {"production", "second"}
+
+
+def test_long_test_beside_its_running_original_is_no_move(clusters):
+    outlive_production(clusters)
+    clusters.back_up("production")
+    assert set(clusters.choices("west")) == {"production", "moved"}
 
 
 def test_choice_that_stays_in_git_does_not_vouch_for_a_later_test(clusters):

@@ -4,7 +4,10 @@ import copy
 
 import pytest
 
-from tests.support.lineage.records import at, backup, branch
+from common.features.backups.lineage.model import Ancestry, Branch
+from common.features.backups.recovery.restore_from import RestoreFields, read_request
+from common.kube.objects import ObjectMeta
+from tests.support.lineage.records import at, backup, branch, owner
 from tests.unit.common.features.backups.recovery.test_rules import DIVERGED, result
 from tests.unit.common.features.backups.recovery.test_search import DENIED, NEWEST, Scenario, arguments
 
@@ -87,6 +90,28 @@ async def test_running_cluster_says_that_a_loss_would_start_it_empty(cluster):
     cluster.ask({"empty": "Once", "id": "again"})
     await cluster.reconcile()
     assert [one.status for one in cluster.plan.conditions if one.type == "RestoreFromPending"] == ["True"]
+
+
+async def choose_after_use(cluster, request_):
+    """Two clusters have stored backups at the same time, and both histories began with the request."""
+    digest = read_request(RestoreFields(request_), ObjectMeta(name="db")).digest
+    started = (Branch(owner=owner(uid), ancestry=Ancestry(time=at(i), request=digest)) for i, uid in enumerate("ab"))
+    cluster.ask(request_)
+    await cluster.search_ends(result(*started, backup("a", 2), backup("b", 3), backup("a", 4), backup("b", 5)))
+    assert "set branch: ID in" in cluster.plan.reasons[0].message
+    cluster.report()
+    cluster.ask(request_ | {"branch": "a"})
+    await cluster.reconcile()
+    assert cluster.restore()
+    assert f"starts from the backup of {at(4)}" in cluster.condition.message
+
+
+async def test_used_start_over_takes_a_branch(cluster):
+    await choose_after_use(cluster, {"empty": "Once"})
+
+
+async def test_used_source_takes_a_branch(seeded):
+    await choose_after_use(seeded, {"key": "first"})
 
 
 async def test_a_chosen_branch_never_leads_to_an_empty_start(cluster):

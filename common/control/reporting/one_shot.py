@@ -20,6 +20,7 @@ from common.keys import core_keys, user_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
+from common.text import epoch
 from common.workload.carried_out import DIGEST_LENGTH, CarriedOut
 from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE_LABEL
@@ -32,9 +33,11 @@ FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 HISTORY_ENTRIES = 1000  # for each namespace and application
 RECHECK_SECONDS = 60.0
 SEARCH_POLL_SECONDS = 5.0
+SEARCH_START_SECONDS = 3600.0
+"""A cluster that has reported no search by this age is not waited for."""
 _BEFORE_START = ("", "Pending", "Verifying")
 _SEARCHING = "SearchingBackups"
-_UNFINISHED_SEARCH = (None, _SEARCHING, "BackupSearchFailed")
+_UNFINISHED_SEARCH = (_SEARCHING, "BackupSearchFailed")
 _VELERO = "velero.io/restore-name"
 _TOOL_MARKERS = frozenset(
     {
@@ -148,7 +151,9 @@ def _await_search(restore: CustomResource, world: World) -> Plan | None:
         return None
     found = cluster.metadata
     has_started = core_keys.INVENTORY in found.annotations or _has_pvcs(found.name, found.namespace, world)
-    is_searching = cluster.condition("EarlierBackupsIgnored").get("reason") in _UNFINISHED_SEARCH
+    search = cluster.condition("EarlierBackupsIgnored")
+    is_recent = world.now < epoch(found.creation_timestamp) + SEARCH_START_SECONDS
+    is_searching = search.get("reason") in _UNFINISHED_SEARCH if search else is_recent
     is_new = restore.metadata.annotations.get(RUN_ANNOTATION) in (found.uid, restore.metadata.name)
     if has_started or is_new or not is_searching:
         return None

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.sdk import Plan
 from common.sdk.engine import Outcome, combine
 from common.sdk.recovery import report_search, report_unused_request
@@ -17,6 +19,7 @@ from prom_operator.restore.initial_rules import (
     data_origin,
     reported_search,
 )
+from prom_operator.restore.missing_history import server_ancestry
 from prom_operator.server.analyze import ServerKind, analyze_workload
 
 
@@ -28,7 +31,7 @@ def analyze(observed: Observation) -> Plan:
 def _findings(observed: Observation, outcome: Outcome) -> Plan:
     search = reported_search(observed)
     origin = data_origin(observed)
-    request = report_unused_request(search, origin)
+    request = report_unused_request(replace(search, ancestry=search.ancestry or server_ancestry(observed)), origin)
     if not outcome.is_accepted:
         return combine(request, report_search(search, PROMETHEUS, "undecided"))
     backfill = None if origin == "undecided" else report_backfill(observed)

@@ -13,7 +13,7 @@ from common.control.verdict import (
     UPGRADE_REHEARSED,
     WITHIN_CLASS_LIMITS,
 )
-from common.features.backups.recovery.search import BACKUPS_EXIST, EARLIER_BACKUPS_IGNORED
+from common.features.backups.recovery.search import BACKUPS_EXIST, DIVERGED, EARLIER_BACKUPS_IGNORED
 from common.features.backups.schedules.readability import POSSIBLY_UNREADABLE
 from common.features.recoverability.evidence import BACKUP_ACCESS, STREAM_CONDITION, Evidence, StoredCondition
 from common.features.recoverability.proof import failed_drill
@@ -31,6 +31,7 @@ _CONSEQUENCES = {
     ("Superseded", "True"): "A recovery would wait, because a standby has replaced the cluster",
 }
 _CONSEQUENCES_BY_REASON = {
+    (RESTORE_FROM_PENDING, DIVERGED): "A recovery may wait until restoreFrom.branch says that this cluster is no test",
     (WITHIN_CLASS_LIMITS, CLASS_LIMIT_EXCEEDED): "A recovered cluster would be rejected by the limits of its class",
     (CLASS_APPLIED, DESTINATION_DIFFERS): "A recovered cluster would get other destinations from its class",
     (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST): "The cluster and its new backups lack the data of an earlier one",
@@ -70,4 +71,4 @@ def _consequence(condition: StoredCondition) -> str:
     if is_failing and condition.reason in POSSIBLY_UNREADABLE:
         return _UNREADABLE
     by_reason = _CONSEQUENCES_BY_REASON.get((condition.type, condition.reason), "")
-    return _CONSEQUENCES.get((condition.type, condition.status), by_reason)
+    return by_reason or _CONSEQUENCES.get((condition.type, condition.status), "")

@@ -41,7 +41,7 @@
       open. It is `Unknown` while the policy exists, and `False` if the operator cannot create it.
     EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
       destinations of its schedules have been read, and while a new cluster waits for your choice.
-    RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom`, and not recover the cluster's backups.
+    RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom` or wait for a `branch`, and not recover the cluster's backups.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain {cluster}`.
@@ -220,7 +220,7 @@
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../disaster-recovery.md).
   entries:
-    SearchingBackups: A Job is listing the destinations of the schedules. A new cluster waits for it.
+    SearchingBackups: A Job is listing the destinations of the schedules. A new cluster and its restores wait for it.
     BackupSearchFailed: A destination cannot be read, so earlier backups may exist, and a new cluster does not start. | Fix
       the cause that the message names. The operator retries.
     NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
@@ -288,9 +288,9 @@
     NoDestination: Neither the snapshot nor a schedule of its cluster has a destination. | Set `spec.destination`.
     SnapshotMissing: No usable snapshot matches the source of the restore. | Check the bucket, prefix, key and time
       limit.
-    AlreadyRestored: The same restore has already succeeded. It is blocked because it would overwrite newer data. |
+    AlreadyRestored: The same restore has already run. It is blocked because it would overwrite newer data. |
       Delete it, or set the annotation `triad.dev/run` to a new value to run it again.
-    Imported: The restore came from a backup or GitOps tool and may have run before, so it is blocked. | Delete it, or set
+    Imported: The restore came from a backup tool and may have run before, so it is blocked. | Delete it, or set
       the annotation `triad.dev/run` to a new value to run it.
     BucketMissing: The bucket or container does not exist. | Create it. The operators never create one.
     AccessDenied: The object store rejects the keys or the role. | Check the Secret of the destination, the

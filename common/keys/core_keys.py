@@ -27,6 +27,7 @@ LAYOUT = record("layout", [On.RESOURCES], ValueType.TEXT, "The members and stora
 RUN_RECORD = record(
     "run-record", [On.SNAPSHOTS, On.RESTORES], ValueType.JSON, "The result, which keeps a copy from running again."
 )
+CARRIED_OUT = record("carried-out", [On.CLUSTERS], ValueType.JSON, "The restores that must not run again after a loss.")
 RESTORE_UID = record("restore-uid", [On.RESOURCES, "PVC"], ValueType.UID, "The restore that created the object.")
 COPY_HIDDEN_LABELS = record(
     "copy-hidden-labels", [On.RESOURCES], ValueType.TEXT, "The labels that the pods lack while the cluster is a copy."

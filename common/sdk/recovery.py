@@ -33,6 +33,7 @@ lazy from common.features.backups.lineage.store import hand_over_prefix as hand_
 lazy from common.features.backups.lineage.store import read_inventory as read_inventory
 lazy from common.features.backups.lineage.store import read_owner as read_owner
 lazy from common.features.backups.lineage.store import record_branch as record_branch
+lazy from common.features.backups.recovery.carried_out import with_carried_out as with_carried_out
 lazy from common.features.backups.recovery.observe import copy_location as copy_location
 lazy from common.features.backups.recovery.observe import observe_search as observe_search
 lazy from common.features.backups.recovery.observe import schedule_locations as schedule_locations

@@ -21,7 +21,7 @@ RequestId = Annotated[
 ]
 BranchChoice = Annotated[
     Annotated[str, Meta(min_length=1, max_length=128)] | None,
-    doc("With optional or predecessor, the ID of the branch to restore if the backups have diverged."),
+    doc("The ID of the branch that a recovery restores if the cluster's backups have diverged."),
 ]
 PredecessorName = Annotated[
     ObjectName | None,
@@ -50,14 +50,15 @@ def check_restore_from(restore_from: Struct, with_optional: tuple[str, ...] = ()
     fields = zip(restore_from.__struct_fields__, restore_from.__struct_encode_fields__, strict=True)
     given = [name for attribute, name in fields if getattr(restore_from, attribute)]
     if "empty" in given:
-        _require_only(given, ("empty", "id"), "empty restores nothing")
+        choices = _CHOICES if getattr(restore_from, "empty", None) == "Once" else ()
+        _require_only(given, ("empty", "id", *choices), "empty restores nothing")
     elif "optional" in given:
         allowed = ("optional", *_CHOICES, *with_optional)
         _require_only(given, allowed, "optional restores the newest backup of the cluster's schedules")
     elif "predecessor" in given:
         _require_only(given, ("predecessor", *_CHOICES), "predecessor restores the newest backup of that cluster")
-    elif misplaced := [name for name in given if name in _CHOICES]:
-        raise ValueError(f"{misplaced[0]} requires optional; set optional: true, or remove {misplaced[0]}")
+    elif given and set(given) <= set(_CHOICES):
+        raise ValueError(f"{given[0]} requires optional or a source; set optional: true, or remove {given[0]}")
 
 
 def _require_only(given: list[str], allowed: tuple[str, ...], meaning: str) -> None:

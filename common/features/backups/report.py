@@ -12,6 +12,7 @@ from common.features.backups.api import SCHEDULES_FIELD
 from common.features.backups.copies.rules import copies_status, report_copies
 from common.features.backups.driver import Backups
 from common.features.backups.locations.records import locations_status
+from common.features.backups.recovery.carried_out import record_carried_out
 from common.features.backups.recovery.rules import report_search
 from common.features.backups.recovery.unused_request import report_unused_request
 from common.features.backups.schedules.risks import with_risks
@@ -57,7 +58,8 @@ def report_backups(
     origin = backups.origin() if rejection is None else "undecided"
     advancing = origin if is_accepted else "undecided"
     search = report_search(backups.search(advancing), backups.application, advancing)
-    request = report_unused_request(backups.search(origin), origin)
+    observed = backups.search(origin)
+    request = combine(report_unused_request(observed, origin), record_carried_out(observed, origin))
     return combine(schedules, report_copies(snapshots, idle=is_idle), request, search)
 
 

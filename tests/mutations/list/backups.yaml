@@ -403,3 +403,52 @@
     before: existing | dict(scheduled.pending())
     after: existing
   caught_by: tests/unit/prom_operator/backup/test_class_schedules.py::test_a_new_server_searches_the_destination_before_its_schedule_exists
+
+- name: The handover of a class's folders counts as a test
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "ancestry.remote_parent and not is_handed_over"
+    after: "ancestry.remote_parent"
+  caught_by: tests/conformance/recoverable/test_moves.py::test_handover_of_a_class_is_no_test[sdk]
+
+- name: The report is green after a move that may be a test
+  edits:
+  - file: common/features/backups/recovery/unused_request.py
+    before: " or _unconfirmed_move(search)"
+    after: ""
+  caught_by: tests/conformance/recoverable/test_moves.py::test_report_asks_for_the_branch_which_then_stays_in_git[sdk]
+
+- name: The recovery of a long test vouches for it everywhere
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "and not unconfirmed,"
+    after: "and not originals,"
+  caught_by: tests/unit/common/features/backups/lineage/test_site.py::test_recovery_of_a_long_test_does_not_vouch_for_it_elsewhere
+
+- name: A branch in Git undoes a later start over
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "last_stored < min(starts, default=0.0)"
+    after: "False"
+  caught_by: tests/conformance/recoverable/test_moves.py::test_report_asks_for_the_branch_which_then_stays_in_git[sdk]
+
+- name: A cluster whose restore recorded no request accepts any source
+  edits:
+  - file: common/features/backups/recovery/carried_out.py
+    before: "request=first_request(search, origin)"
+    after: "request=None"
+  caught_by: tests/conformance/etcd/test_restore_from.py::test_cluster_whose_restore_recorded_no_request_reports_another_source
+
+- name: A restore in Git runs again after a loss
+  edits:
+  - file: common/control/reporting/one_shot.py
+    before: "_digest(resource) in CarriedOut.of(cluster.metadata).inherited"
+    after: "False"
+  caught_by: tests/conformance/es/test_initial_restore.py::test_restore_in_place_that_stayed_in_git_neither_runs_again_nor_keeps_the_cluster_closed
+
+- name: The retry of a restore with a template drops its rename
+  edits:
+  - file: es_operator/restore/controller.py
+    before: "rename=spec.rename,"
+    after: "rename=None,"
+  caught_by: tests/conformance/es/test_initial_restore.py::test_retry_of_a_restore_with_a_template_renames_too

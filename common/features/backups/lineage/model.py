@@ -44,12 +44,16 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Whether the parent may have run in another Kubernetes cluster, so that this one may be a test of it."""
     confirmed: bool = False
     """Whether the parent is known to be no test, although it descends from a remote cluster."""
+    may_be_test: bool = False
+    """Whether the cluster's own destinations are known to hold an original of which it may be only a test."""
     partial: bool = False
     """Whether the restore selected only some of the parent's data, such as some indices."""
     request: str = ""
     """The digest of the `restoreFrom` that started this history. Releases before 0.5.0 recorded none."""
     started_over: Time = ""
     """When this history started empty on request, and so gave up the backups that existed then."""
+    restores: tuple[str, ...] = ()
+    """The digests of the restore resources that have run in this history. Only the records in a bucket have them."""
 
     def __post_init__(self) -> None:
         for time in (self.time, self.earlier_promotion, self.started_over, *(fork.until for fork in self.forks)):
@@ -66,11 +70,13 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
         known = {one for fork in self.forks for one in fork.ids}
         earlier = [fork for fork in previous.forks if known.isdisjoint(fork.ids)]
         recent = sorted((*self.forks[1:], *earlier), key=lambda fork: fork.until, reverse=True)
+        was_in_doubt = previous.may_be_test or (previous.remote_parent and not previous.request)
         return replace(
             self,
             forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS],
             earlier_promotion=max(self.earlier_promotion, previous.last_promotion),
             confirmed=self.confirmed or previous.confirmed,
+            may_be_test=self.may_be_test or (was_in_doubt and not self.promoted),
             request=self.request or previous.request,
             started_over=max(self.started_over, previous.started_over),
         )
@@ -117,7 +123,7 @@ class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 def encode_ancestry(ancestry: Ancestry | None) -> str | None:
     """Return the value of a Job's `--ancestry`, or None to omit the option."""
-    if ancestry is None or not (ancestry.forks or ancestry.request):
+    if ancestry is None or not (ancestry.forks or ancestry.request or ancestry.restores):
         return None
     return msgspec.json.encode(ancestry).decode()
 

@@ -10,7 +10,7 @@ from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.plan import Condition
-from common.control.reporting.one_shot import is_tool_managed
+from common.control.reporting.one_shot import is_tool_managed, started_restores
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
@@ -28,7 +28,7 @@ from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
-from common.keys import user_keys
+from common.keys import class_keys, user_keys
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -69,18 +69,26 @@ def observe_search(
         owner=owner_reference(resource.kind.resource, meta),
         image=job_image(),
         now=world.now,
-        locations=by_job,
+        locations={name: replace(at, is_exclusive=_is_granted(at, key, world)) for name, at in by_job.items()},
         jobs={job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world) for job in own},
         request=request,
         setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
         seed=seed,
         predecessor_exists=exists,
         reported=_reported(resource),
+        restores=started_restores(meta, world),
         recent=young and not world.offline,
         has_class=resource.class_record is not None and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
+
+
+def _is_granted(location: Location, cluster: Key, world: World) -> bool:
+    """A class grants the credentials for a folder only in the Kubernetes cluster that owns it."""
+    name = location.destination.secret_name
+    secret = world.find_secret(cluster.namespace, name) if name else None
+    return secret is not None and class_keys.CLASS_GRANT in secret.metadata.labels
 
 
 def _request(

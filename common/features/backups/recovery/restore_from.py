@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.annotations.values import parse_restore_from
 from common.features.backups.api import Destination
@@ -49,14 +50,14 @@ def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[P
     if fields is None:
         return Request()
     values = {name: value for name, value in fields.values.items() if value}
+    choices = Request(branch=values.pop("branch", ""), ignored_promotion=values.pop("ignorePromotion", ""))
     predecessor = values.get("predecessor", "")
     if predecessor or values.get("optional"):
-        return Request(
+        return replace(
+            choices,
             digest=json_digest({"predecessor": predecessor}) if predecessor else "optional",
             optional=not predecessor,
             predecessor=predecessor,
-            branch=values.get("branch", ""),
-            ignored_promotion=values.get("ignorePromotion", ""),
         )
     if "destination" in values and fields.place is not None:
         # New credentials or a new endpoint do not make a new request.
@@ -64,7 +65,8 @@ def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[P
     empty = values.get("empty")
     id_ = values.pop("id", "")
     source = "empty" if empty else json_digest(values)
-    return Request(
+    return replace(
+        choices,
         digest=f"{source}/{json_digest(id_)}" if id_ else source,
         empty=empty,
         seed=None if empty else _seed(values, fields.place, own, meta),

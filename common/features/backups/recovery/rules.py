@@ -220,16 +220,15 @@ def _conflict(search: BackupSearch) -> Condition:
         return _doubted_seed(search)
     if decision.awaits_predecessor:
         return _awaited_predecessor(search)
-    request = f"predecessor: {search.request.predecessor}" if search.request.predecessor else "optional: true"
     if decision.promotion is not None:
-        message = messages.superseded_backup(decision.promotion, request)
+        message = messages.superseded_backup(decision.promotion, search.request)
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, message)
     options = [messages.describe_source(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
     if not options:
         problem = f"{search.setting} names branch {search.request.branch}, but there are no backups in {_urls(search)}"
         message = f"The cluster does not start, because {problem}. Correct the destination, or remove the branch."
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCH_FAILED, message)
-    message = messages.diverged(options, search.setting, request)
+    message = messages.diverged(options, search.setting, search.request)
     if search.followed and any(source.destination == search.followed for source in decision.left_out):
         message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)

@@ -108,6 +108,8 @@ class Location(Struct, frozen=True):
     """The cluster takes over only the prefix of a schedule. A standby has the backup that it follows as a location."""
     former_name: Literal["", "in use", "deleted"] = ""
     """Set for a location of the cluster's predecessor. Its deletion outdates the result, and so renames the Job."""
+    is_exclusive: bool = False
+    """Whether it is in the folder of a class, which only the Kubernetes cluster that owns it can read."""
 
     @property
     def url(self) -> str:
@@ -173,6 +175,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Whether a standby is to be promoted."""
     ancestry: Ancestry | None = None
     """Where the cluster got its data, if that is known."""
+    restores: tuple[str, ...] = ()
+    """The digests of the cluster's restore resources that have started."""
     ignored_request: bool = False
     """Whether the application's own list of restores shows that none was for the request."""
 
@@ -208,6 +212,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         if not self.locations and request.needs_search:
             return Decision(action=Action.WAIT)
         intent = replace(Intent.of_recovery(request), request=request, follows=self.followed, promote=self.promote)
+        intent = replace(intent, exclusive=frozenset(name for name, at in self.locations.items() if at.is_exclusive))
         ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
         result = None if self.seed_job is None else self.seed_job.result
         former = {name: self.inventories[name] for name, at in self.locations.items() if at.former_name}

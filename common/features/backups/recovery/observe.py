@@ -10,7 +10,7 @@ from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.plan import Condition
-from common.control.reporting.one_shot import is_tool_managed
+from common.control.reporting.one_shot import is_tool_managed, started_restores
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
@@ -32,7 +32,7 @@ from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
-from common.keys import user_keys
+from common.keys import class_keys, user_keys
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -87,7 +87,7 @@ def observe_search(
         owner=owner_reference(resource.kind.resource, meta),
         image=job_image(),
         now=world.now,
-        locations=by_job,
+        locations={name: replace(at, is_exclusive=_is_granted(at, key, world)) for name, at in by_job.items()},
         jobs={name: job for name, job in jobs.items() if name not in for_refresh},
         request=request,
         setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
@@ -95,6 +95,7 @@ def observe_search(
         named=named,
         reported=_reported(resource),
         retirement=observe_retirement(key, resource, world, (at.pod_labels for at in by_job.values())),
+        restores=started_restores(meta, world),
         recent=young and not world.offline,
         has_class=resource.class_record is not None and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
@@ -118,6 +119,13 @@ def _by_job(locations: Iterable[Location], meta: ObjectMeta) -> dict[str, Locati
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
     return by_job
+
+
+def _is_granted(location: Location, cluster: Key, world: World) -> bool:
+    """A class grants the credentials for a folder only in the Kubernetes cluster that owns it."""
+    name = location.destination.secret_name
+    secret = world.find_secret(cluster.namespace, name) if name else None
+    return secret is not None and class_keys.CLASS_GRANT in secret.metadata.labels
 
 
 def _request(

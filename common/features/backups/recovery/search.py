@@ -120,6 +120,8 @@ class Location(Struct, frozen=True):
     """Whether it belongs to the cluster's predecessor, or to the source of a clone."""
     occasion: Literal["", "before deletion", "refresh"] = ""
     """Gives a search whose result serves only that occasion a Job of its own."""
+    is_exclusive: bool = False
+    """Whether it is in the folder of a class, which only the Kubernetes cluster that owns it can read."""
 
     @property
     def url(self) -> str:
@@ -200,6 +202,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     ancestry: Ancestry | None = None
     """Where the cluster got its data, if that is known."""
     retirement: ObservedRetirement = ObservedRetirement()
+    restores: tuple[str, ...] = ()
+    """The digests of the cluster's restore resources that have started."""
     ignored_request: bool = False
     """Whether the application's own list of restores shows that none was for the request."""
 
@@ -242,6 +246,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         if not self.locations and request.needs_search:
             return Decision(action=Action.WAIT, awaits_named=bool(request.named_cluster))
         intent = replace(Intent.of_recovery(request), request=request, follows=self.followed, promote=self.promote)
+        intent = replace(intent, exclusive=frozenset(name for name, at in self.locations.items() if at.is_exclusive))
         ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
         result = None if self.seed_job is None else self.seed_job.result
         theirs = {name: self.inventories[name] for name, at in self.locations.items() if at.is_named}

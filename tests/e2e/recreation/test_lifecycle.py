@@ -232,6 +232,7 @@ def test_the_whole_life_from_git(platform, teams):
     clone(production, staging)
     start_over(staging)
     move(production, moved)
+    retire(platform, moved)
 
 
 def grow_up(platform, production):
@@ -320,3 +321,31 @@ def move(production, moved):
     assert moved.orders() == everywhere(1, 2, 3, 4)
     moved.await_backups(SECOND_BUCKET)
     assert moved.permitted(production.stored_key()) == set()
+
+
+def retire(platform, team):
+    step("retire")
+    now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    team.annotations = {"triad.dev/retired": f"{{time: {now}, expireAfter: 1m}}"}
+    team.apply()
+    team.await_condition("Retired", "The retirement is recorded")
+    team.delete(team.name)
+    folder = f"namespaces/{team.namespace}/"
+
+    def backups():
+        """The names of the records start with a dot."""
+        return {key for key in platform.minio.files(SECOND_BUCKET) if key.startswith(folder) and "/." not in key}
+
+    retired = backups()
+    assert {key.removeprefix(folder).partition("/")[0] for key in retired} == {"etcd", "elasticsearch", "prometheus"}
+
+    step("reuse the name")
+    team.annotations = {}
+    team.restore_from = None
+    team.apply()
+    team.write(300)
+    assert team.orders() == everywhere(300)
+    team.await_backups(SECOND_BUCKET)
+    eventually(lambda: State(not backups() & retired, str(backups() & retired)), TIMEOUT_SECONDS, "the expiry")
+    team.lose_namespace()
+    assert team.orders() == everywhere(300)

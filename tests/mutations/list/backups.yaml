@@ -529,3 +529,24 @@
     before: "rename=spec.rename,"
     after: "rename=None,"
   caught_by: tests/conformance/es/test_initial_restore.py::test_retry_of_a_restore_with_a_template_renames_too
+
+- name: A clone under the former name takes over the recovery
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: " and not is_clone(lineage.last_ancestry(one))"
+    after: ""
+  caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_history_follows_a_rename
+
+- name: A repeated rename restores its first attempt
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "return chosen not in cluster and not all("
+    after: "return False and not all("
+  caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_a_second_attempt_at_a_rename_asks_which_history_went_on
+
+- name: A mistyped predecessor leads to an earlier namesake
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: "if predecessor.exists or newest is None:"
+    after: "if newest is None:\n        return _recover(intent, lineage, both, now)\n    if predecessor.exists:"
+  caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_history_follows_a_rename

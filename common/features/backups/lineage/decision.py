@@ -17,7 +17,7 @@ from common.features.backups.formats.listing import (
 )
 from common.features.backups.lineage.graph import MAX_CLOCK_SKEW_SECONDS, Cluster, Descent, Lineage, latest_usable
 from common.features.backups.lineage.model import Ancestry, Branch, Inventory
-from common.features.backups.lineage.request import Request, Use, judge_request
+from common.features.backups.lineage.request import Request, Use, is_clone, judge_request
 from common.text import epoch, timestamp
 
 
@@ -149,19 +149,40 @@ def _succeed(
 ) -> Decision:
     """Treat the backups under both names as one history. `own` is set if the cluster has been renamed before.
 
-    The former name may have a new owner by then, which counts only if it has taken this history back.
+    The former name may have a new owner by then, which counts only if this history has gone on there.
     """
     if own is not None and predecessor.is_unreadable:
         return own
     if unread := tuple(name for name, inventory in predecessor.destinations.items() if inventory is None):
         return Decision(action=Action.WAIT, unreadable=unread)
-    both = {**read, **{name: found for name, found in predecessor.destinations.items() if found is not None}}
+    theirs = {name: found for name, found in predecessor.destinations.items() if found is not None}
+    both = {**read, **theirs}
     lineage = Lineage(*both.values())
-    if own is not None and not _has_heir(lineage, own.sources[0]):
+    if own is not None and not _was_reverted(lineage, own.sources[0], _writers_of(lineage, theirs), intent.chosen):
         return own
-    if predecessor.exists or not (predecessor.destinations and lineage.backups):
+    former = Lineage(*theirs.values())
+    newest = _newest(former, [tip for tip in branch_tips(former) if not former.is_abandoned(tip)])
+    if predecessor.exists or newest is None:
         return Decision(action=Action.WAIT, awaits_named=True)
+    if own is None and not any(
+        lineage.are_related(lineage.cluster(*newest), one) for one in _writers_of(lineage, read)
+    ):
+        return _recover(intent, former, theirs, now)  # an earlier cluster with the new name has nothing to do with it
     return _recover(intent, lineage, both, now)
+
+
+def _writers_of(lineage: Lineage, read: Mapping[str, Inventory]) -> set[Cluster]:
+    return {lineage.cluster_of(backup.writer) for inventory in read.values() for backup in inventory.backups}
+
+
+def _was_reverted(lineage: Lineage, own: Source, under_former_name: set[Cluster], chosen: str) -> bool:
+    """Whether a cluster with the former name has taken the data back, or the predecessor has stored later backups."""
+    cluster = lineage.cluster(*own.ids)
+    writers = {one for one in under_former_name if lineage.usable(one)}
+    if any(cluster in lineage.ancestors(one) and not is_clone(lineage.last_ancestry(one)) for one in writers):
+        return True
+    ancestors = ((one, descent) for one, descent in lineage.ancestors(cluster).items() if one in writers)
+    return chosen not in cluster and not all(_replaces(lineage, cluster, *ancestor) for ancestor in ancestors)
 
 
 def decide_clone(request: Request, source: NamedCluster, now: str) -> Decision:
@@ -179,11 +200,6 @@ def decide_clone(request: Request, source: NamedCluster, now: str) -> Decision:
     # Its history is a new one, whatever the source has been through.
     ancestry = replace(decision.ancestry, request=request.digest, restores=(), remote_parent=False, may_be_test=False)
     return replace(decision, ancestry=ancestry, left_out=())
-
-
-def _has_heir(lineage: Lineage, source: Source) -> bool:
-    cluster = lineage.cluster(*source.ids)
-    return any(cluster in lineage.ancestors(writer) for writer in lineage.writers if lineage.usable(writer))
 
 
 def _as_requested(request: Request, now: str) -> Decision:

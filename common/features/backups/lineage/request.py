@@ -15,6 +15,9 @@ from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.text import epoch
 
+CLONE_MARK = "clone-"
+"""Begins the digest of a clone's request."""
+
 
 class Seed(Struct, frozen=True, kw_only=True):
     """What a named source says about its data. It identifies the restores that recorded no request."""
@@ -79,6 +82,11 @@ class Request(Struct, frozen=True, kw_only=True):
     def empty_start(self, now: str) -> Ancestry | None:
         """Return the ancestry of a cluster that starts empty, if that is what it asks for."""
         return None if self.empty is None else Ancestry(time=now, request=self.digest, started_over=now)
+
+
+def is_clone(ancestry: Ancestry) -> bool:
+    """Whether a history began as a clone, and so does not continue that of its parent."""
+    return ancestry.request.startswith(CLONE_MARK)
 
 
 class Use(Enum):

@@ -104,8 +104,11 @@ def observe_search(
     if not request.schedule:
         return search
     refresh_jobs = {name: job for name, job in jobs.items() if name in for_refresh}
+    if theirs and not named.exists:  # its last backup would come back for ever
+        named = NamedSource(problem="That cluster no longer exists. Remove the schedule, or clone its successor")
+        for_refresh = {}
     reported = _reported(resource, REFRESHED)
-    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, reported=reported, is_refresh=True)
+    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, named=named, reported=reported, is_refresh=True)
     return replace(search, refresh=refresh)
 
 

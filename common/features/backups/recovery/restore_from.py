@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from common.control.annotations.values import parse_restore_from
 from common.features.backups.api import Destination
-from common.features.backups.lineage.request import Request, Seed
+from common.features.backups.lineage.request import CLONE_MARK, Request, Seed
 from common.features.backups.workloads.arguments import key_prefix
 from common.keys import DECLARED, user_keys
 from common.kube.objects import ObjectMeta
@@ -60,7 +60,7 @@ def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[P
     if clone := values.get("clone", "").removeprefix(f"{meta.namespace}/"):
         return replace(
             choices,
-            digest=_with_id(json_digest({"clone": clone}), id_),
+            digest=_with_id(CLONE_MARK + json_digest(clone), id_),
             clone=clone,
             id=id_,
             schedule=values.get("schedule", ""),

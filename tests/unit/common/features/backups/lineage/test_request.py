@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from common.features.backups.lineage.decision import Action, Intent, NamedCluster, decide
 from common.features.backups.lineage.model import Ancestry, Branch, Fork, OwnerRecord
 from common.features.backups.lineage.ownership import Claim, judge_claim
-from common.features.backups.lineage.request import Request, Seed, may_have_restored
+from common.features.backups.lineage.request import CLONE_MARK, Request, Seed, may_have_restored
 from common.text import epoch
 from tests.support.lineage.records import at, backup, branch, holding, owner
 
@@ -142,6 +142,8 @@ def test_cluster_that_started_over_takes_the_prefix_of_its_namesake(writer, clai
 RENAME = Request(digest="rename", predecessor="old")
 RENAMED = (recorded(branch("b", 2, "a", 1), RENAME), backup("b", 3))
 TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
+CLONE = Request(digest=f"{CLONE_MARK}new", clone="new")
+CLONED_BACK = (backup("a", 1), recorded(branch("c", 4, "b", 3), CLONE), backup("c", 5))
 
 
 @pytest.mark.parametrize(
@@ -157,6 +159,10 @@ TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
         ((branch("b", 2, "a", 1), backup("b", 3)), (backup("a", 1),), {}, "b-3"),
         (RENAMED, TAKEN_BACK, {}, "c-5"),
         (RENAMED, TAKEN_BACK, {"exists": True}, None),
+        (RENAMED, CLONED_BACK, {"exists": True}, "b-3"),
+        (RENAMED, CLONED_BACK, {}, "b-3"),
+        ((backup("x", 1),), (), {}, None),
+        ((backup("x", 9),), (backup("a", 1),), {}, "a-1"),
     ],
     ids=[
         "first start",
@@ -169,6 +175,10 @@ TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
         "renamed with a path before",
         "renamed back and forth",
         "renamed back, and still there",
+        "a clone has the former name",
+        "a clone had the former name",
+        "mistyped, and the new name has been used",
+        "the new name has been used later",
     ],
 )
 def test_history_follows_a_rename(own, former, state, expected):
@@ -176,6 +186,16 @@ def test_history_follows_a_rename(own, former, state, expected):
     found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), named=predecessor)
     assert found.action is (Action.RESTORE if expected else Action.WAIT)
     assert [source.newest.name for source in found.sources[:1]] == ([expected] if expected else [])
+
+
+@pytest.mark.parametrize(
+    ("chosen", "action", "newest"),
+    [("", Action.WAIT, "a-5"), ("a", Action.RESTORE, "a-5"), ("b", Action.RESTORE, "b-3")],
+)
+def test_a_second_attempt_at_a_rename_asks_which_history_went_on(chosen, action, newest):
+    predecessor = NamedCluster(destinations={"former": holding(backup("a", 1), backup("a", 5))})
+    found = decide(Intent(request=RENAME, chosen=chosen), {"own": holding(*RENAMED)}, at(20), named=predecessor)
+    assert (found.action, found.sources[0].newest.name) == (action, newest)
 
 
 @pytest.mark.parametrize(

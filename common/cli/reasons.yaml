@@ -176,8 +176,8 @@
     ClassLimitExceeded: The spec breaks a limit of its class. | Change the field that the message names.
     RunsOutsideLimits: The spec is within the limits of its class, but the running pods or their PVCs are not. | Follow the
       message.
-    DestinationDiffers: A recreated cluster would get another revision of its class, which does not search its
-      destinations. | Let the rollout finish, and stop skipping or pausing the cluster.
+    DestinationDiffers: The class has other destinations than the cluster, so a recovery in a new Kubernetes cluster
+      would miss its backups. | Let the rollout finish, and stop skipping or pausing the cluster.
     RevisionCurrent: The cluster has the current revision of its class.
     RevisionPending: The class has a revision that has not reached the cluster yet.
     SpecNotAccepted: The spec with the recorded revision is rejected. | Correct what `Accepted` names, in the cluster or in

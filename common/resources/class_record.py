@@ -67,6 +67,8 @@ class ClassRecord(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
     """When the class last changed how the snapshots are taken. Each schedule takes one as soon as that has passed."""
     schedules: list[JsonDict] = []
     """The schedules of a kind that has them in resources of their own."""
+    searched: list[JsonDict] = []
+    """The destinations of other revisions in which a new cluster may have its newest backups."""
     crd_defaults: JsonDict = {}
     """By dotted path, the values that the installed CRD fills in."""
     sequence: int = 0

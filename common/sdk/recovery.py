@@ -34,7 +34,7 @@ lazy from common.features.backups.lineage.store import read_inventory as read_in
 lazy from common.features.backups.lineage.store import read_owner as read_owner
 lazy from common.features.backups.lineage.store import record_branch as record_branch
 lazy from common.features.backups.recovery.carried_out import with_carried_out as with_carried_out
-lazy from common.features.backups.recovery.named_cluster import shared_destination as shared_destination
+lazy from common.features.backups.recovery.named_cluster import granted_destinations as granted_destinations
 lazy from common.features.backups.recovery.named_cluster import source_secret as source_secret
 lazy from common.features.backups.recovery.observe import copy_location as copy_location
 lazy from common.features.backups.recovery.observe import observe_search as observe_search

@@ -43,7 +43,7 @@ from common.sdk.backups import (
 )
 from common.sdk.control import RECONCILE_FAILED, REQUEUE_WAIT_SECONDS
 from common.sdk.operations import OPERATION_WAITS
-from common.sdk.recovery import is_refresh_restore, shared_destination
+from common.sdk.recovery import granted_destinations, is_refresh_restore
 from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy, original_of
 from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore
@@ -135,8 +135,8 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
         return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
     cluster_key, cluster = found
     place = locate_snapshot(spec, key.namespace, world)
-    shared = shared_destination(cluster, world)
-    sources = locate_sources(recorded_sources(resource.metadata.annotations), cluster.hub.snapshots, shared)
+    granted = granted_destinations(cluster, world)
+    sources = locate_sources(recorded_sources(resource.metadata.annotations), cluster.hub.snapshots, granted)
     if isinstance(sources, str):
         place = sources
         sources = ()

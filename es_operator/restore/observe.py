@@ -72,14 +72,14 @@ def _is_scheduled(destination: Destination, schedules: Sequence[IndexSchedule]) 
 
 
 def locate_sources(
-    recorded: RecoverySources, schedules: Sequence[IndexSchedule], shared: Destination | None = None
+    recorded: RecoverySources, schedules: Sequence[IndexSchedule], granted: Sequence[Destination] = ()
 ) -> tuple[SourceRepository, ...] | str:
     """Return the repositories that the search has selected, or a message if the cluster no longer names one.
 
-    `shared` is the destination of another namespace that the cluster may read.
+    `granted` are further destinations that the cluster may read.
     """
     copies = [schedule.copy.readable(schedule.destination) for schedule in schedules if schedule.copy is not None]
-    destinations = [*(schedule.destination for schedule in schedules), *copies, *([] if shared is None else [shared])]
+    destinations = [*(schedule.destination for schedule in schedules), *copies, *granted]
     known = {destination_id(destination): destination for destination in reversed(destinations)}
     for source in recorded.sources:
         if source.destination not in known:

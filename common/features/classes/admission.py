@@ -6,12 +6,17 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.plan import Refused
+from common.features.backups.one_time.restore import without_nulls
 from common.features.classes.api import ClassSpec, class_revision
+from common.features.classes.backups.api import ClassDestination, location_of
 from common.features.classes.rollout import HALTED, RolloutStatus, State, Tracked, stored_rollout
 from common.features.classes.waves.changes import changed_fields, leaves_a_location
 from common.features.classes.waves.decision import admitted_uids, is_halted
+from common.json_types import JsonDict
 from common.resources.kind import CustomResource
-from common.workload.manifests import to_unstructured
+from common.workload.manifests import decode_or_none, to_unstructured
+
+MAX_FORMER_DESTINATIONS = 3
 
 
 def admits(cluster_class: CustomResource[ClassSpec], cluster: CustomResource) -> bool:
@@ -49,12 +54,33 @@ def for_new_clusters(cluster_class: CustomResource[ClassSpec]) -> CustomResource
 
 
 def recovers_elsewhere(cluster_class: CustomResource[ClassSpec], cluster: CustomResource, revision: str) -> bool:
-    """Whether a cluster with this revision of a valid class would miss its backups if it were created again."""
+    """Whether a cluster with this revision of a valid class would miss its backups in a new Kubernetes cluster.
+
+    Only the status of the class has the destinations of its other revisions.
+    """
     try:
-        stable = for_new_clusters(cluster_class)
-        return class_revision(stable.spec) != revision and leaves_a_location(stable, cluster)
+        return class_revision(cluster_class.spec) != revision and leaves_a_location(cluster_class, cluster)
     except Refused:
         return True
+
+
+def stable_destination(cluster_class: CustomResource[ClassSpec]) -> ClassDestination | None:
+    """Return the destination of the stable revision in the status, if it has one."""
+    stored = (decode_or_none(cluster_class.status.get("stableSpec", ""), JsonDict) or {}).get("backups")
+    return msgspec.convert(stored["destination"], ClassDestination) if stored else None
+
+
+def former_destinations(cluster_class: CustomResource[ClassSpec], rollout: RolloutStatus) -> list[JsonDict]:
+    """Return the list for the status, the latest first. A cluster that was paused or skipped stays behind."""
+    former: list[JsonDict] = cluster_class.status.get("formerDestinations", [])
+    stable = stable_destination(cluster_class)
+    backups = cluster_class.spec.backups
+    if rollout.stable_revision != rollout.revision or stable is None:
+        return former
+    if backups is not None and location_of(stable) == location_of(backups.destination):
+        return former
+    left = without_nulls(to_unstructured(stable))
+    return [left, *(one for one in former if one != left)][:MAX_FORMER_DESTINATIONS]
 
 
 def stable_spec(cluster_class: CustomResource[ClassSpec], rollout: RolloutStatus) -> str:

@@ -19,6 +19,7 @@ from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
 from common.control.upkeep import CombinedUpkeep, Upkeep
+from common.features.backups.recovery.progress import is_starting
 from common.features.classes.admission import recovers_elsewhere
 from common.features.classes.backups.defaults import with_generation
 from common.features.classes.backups.grant import recorded_grant
@@ -28,6 +29,7 @@ from common.features.classes.choice import Choice, choose, is_default
 from common.features.classes.limits import is_new
 from common.features.classes.observe import crd_defaults, has_objects, observe_class, observe_missed_class
 from common.features.classes.observe_limits import observe_violations
+from common.features.classes.observe_revisions import with_other_revisions
 from common.features.classes.report import class_condition, origin_annotation, schedule_settings_condition
 from common.features.classes.sharing.keeper import SourceAccessKeeper
 from common.features.classes.waves.changes import with_backup_trial
@@ -88,7 +90,7 @@ class Classes(ClassHook[World]):
         """Store the cluster's record, and its origin on the PVCs."""
         if not _can_have_class(resource):
             return resource
-        record = await self._next_record(key, resource, world)
+        record = await self._with_searched(key, resource, await self._next_record(key, resource, world), world)
         if record != resource.class_record:
             patch = record_patch(resource, record, self._shape_status)
             try:
@@ -183,6 +185,16 @@ class Classes(ClassHook[World]):
             return record
         record = with_backup_trial(record, cluster, world.now)
         return replace(record, crd_defaults=await crd_defaults(cluster.kind, world))
+
+    async def _with_searched(
+        self, key: Key, cluster: CustomResource, record: ClassRecord | None, world: World
+    ) -> ClassRecord | None:
+        if record is None or not record.backups or world.lookup is None or not is_starting(cluster):
+            return record
+        cluster_class = world.custom[self._kind.key].get("", record.name)
+        if cluster_class is None or cluster_class.spec is None or has_objects(key, world):
+            return record
+        return await with_other_revisions(record, cluster_class, cluster, world, world.lookup)
 
     def _requeue_clusters(self, world: World, old: CustomResource | None, new: CustomResource | None) -> None:
         if old is not None and new is not None and (old.spec, old.problem) == (new.spec, new.problem):

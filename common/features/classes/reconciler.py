@@ -8,7 +8,7 @@ from common.control.key import Key
 from common.control.metrics import CLUSTER_METRICS
 from common.control.operator import Reconciler, World
 from common.control.plan import Plan
-from common.features.classes.admission import stable_spec
+from common.features.classes.admission import former_destinations, stable_spec
 from common.features.classes.api import ClassSpec
 from common.features.classes.backups.histories import Histories
 from common.features.classes.backups.surveyor import surveyed_histories
@@ -57,6 +57,7 @@ def _analyze(observed: Observation) -> Plan[ClassStatus]:
             revision=rollout.revision,
             rollout=rollout,
             stable_spec=stable_spec(observed.resource, rollout),
+            former_destinations=former_destinations(observed.resource, rollout),
             histories=observed.histories,
         ),
         conditions=(report.rolled_out(observed.census, rollout),),

@@ -37,8 +37,8 @@ def class_condition(choice: Choice, *, is_rejected: bool, recovers_elsewhere: bo
         return Condition(CLASS_APPLIED, "Unknown", "SpecNotAccepted", message)
     if recovers_elsewhere:
         message = (
-            f"Reconciled with {taken}. If the cluster were lost now, it would not get the destinations of that "
-            "revision again, and could miss its newest backups. That ends when it has the class's stable revision."
+            f"Reconciled with {taken}. The class has other destinations now, so a recovery in a new Kubernetes cluster "
+            "would miss the backups. That ends when the cluster has the class's current revision."
         )
         return Condition(CLASS_APPLIED, "True", DESTINATION_DIFFERS, message)
     if choice.pending_revision:

@@ -9,6 +9,7 @@ from msgspec import Meta, Struct, convert
 
 from common.features.classes.backups.histories import Histories
 from common.features.classes.selector import LabelSelector
+from common.json_types import JsonDict
 from common.resources.fields import (
     Conditions,
     Label,
@@ -162,6 +163,9 @@ class ClassStatus(Struct, rename="camel", frozen=True, kw_only=True):
     revision: Annotated[str, doc("Digest of the defaults and backups.")] = ""
     rollout: RolloutStatus = RolloutStatus()
     stable_spec: Annotated[str, doc("The defaults and backups of rollout.stableRevision, as JSON.")] = ""
+    former_destinations: Annotated[
+        list[JsonDict], doc("The last destinations of earlier stable revisions. A lost cluster may still have had one.")
+    ] = []
     histories: Histories | None = None
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0

@@ -35,7 +35,7 @@ _CONSEQUENCES = {
 _CONSEQUENCES_BY_REASON = {
     (RESTORE_FROM_PENDING, DIVERGED): "A recovery may wait until restoreFrom.branch says that this cluster is no test",
     (WITHIN_CLASS_LIMITS, CLASS_LIMIT_EXCEEDED): "A recovered cluster would be rejected by the limits of its class",
-    (CLASS_APPLIED, DESTINATION_DIFFERS): "A recovered cluster would get other destinations from its class",
+    (CLASS_APPLIED, DESTINATION_DIFFERS): "In a new Kubernetes cluster, it would get other destinations from its class",
     (EARLIER_BACKUPS_IGNORED, BACKUPS_EXIST): (
         "The cluster lacks the data of an earlier one. A recovery takes that instead while this cluster's backups are "
         "empty, and may leave it out afterwards"

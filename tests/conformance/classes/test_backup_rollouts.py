@@ -167,5 +167,5 @@ def test_a_cluster_says_when_its_recovery_would_search_the_destination_of_anothe
     manifest["spec"]["rollout"]["skip"] = ["default/second"]
     fleet.api.apply(manifest, "platform")
     fleet.reach("Soaking")
-    assert reasons() == ["DestinationDiffers", "RevisionPending"]
+    assert reasons() == ["RevisionCurrent", "DestinationDiffers"]
     fleet.wait(lambda: reasons() == ["RevisionCurrent", "DestinationDiffers"], 2 * SOAK_SECONDS)

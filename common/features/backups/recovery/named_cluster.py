@@ -13,6 +13,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.features.backups.api import Destination
 from common.features.backups.recovery.consent import not_shared, readers_of
+from common.features.backups.recovery.progress import of_other_revisions
 from common.features.backups.recovery.search import Location, NamedSource
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.keys import class_keys
@@ -43,10 +44,11 @@ def recorded_access(cluster: CustomResource, world: World) -> SourceAccess | Non
     return decode_or_none(secret.metadata.annotations.get(class_keys.SOURCE_ACCESS, ""), SourceAccess)
 
 
-def shared_destination(cluster: CustomResource, world: World) -> Destination | None:
-    """Return the destination of another namespace that a cluster can read now."""
+def granted_destinations(cluster: CustomResource, world: World) -> list[Destination]:
+    """Return the destinations that a cluster can read now, although none of its schedules has them."""
     access = recorded_access(cluster, world)
-    return None if access is None else access.destination
+    shared = [] if access is None or access.destination is None else [access.destination]
+    return [*shared, *of_other_revisions(cluster)]
 
 
 def observe_named_cluster(

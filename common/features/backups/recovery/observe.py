@@ -9,17 +9,16 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
-from common.control.plan import Condition
 from common.control.reporting.one_shot import is_tool_managed, started_restores
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.features.backups.recovery.named_cluster import observe_named_cluster
+from common.features.backups.recovery.progress import is_starting, of_other_revisions, reported
 from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
 from common.features.backups.recovery.search import (
     APPLICATION,
-    EARLIER_BACKUPS_IGNORED,
     REFRESHED,
     BackupSearch,
     Location,
@@ -62,6 +61,7 @@ def observe_search(
     """
     meta = resource.metadata
     own = list(_by_job(locations, meta).values())
+    own += _of_other_revisions(resource, own)
     fields = fields or restore_fields(resource)
     request = _request(fields, resource, world, own)
     named = NamedSource()
@@ -93,7 +93,7 @@ def observe_search(
         setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
         seed=seed,
         named=named,
-        reported=_reported(resource),
+        reported=reported(resource),
         retirement=observe_retirement(key, resource, world, (at.pod_labels for at in by_job.values())),
         restores=started_restores(meta, world),
         recent=young and not world.offline,
@@ -107,14 +107,24 @@ def observe_search(
     if theirs and not named.exists:  # its last backup would come back for ever
         named = NamedSource(problem="That cluster no longer exists. Remove the schedule, or clone its successor")
         for_refresh = {}
-    reported = _reported(resource, REFRESHED)
-    refresh = replace(search, locations=for_refresh, jobs=refresh_jobs, named=named, reported=reported, is_refresh=True)
+    refresh = replace(
+        search,
+        locations=for_refresh,
+        jobs=refresh_jobs,
+        named=named,
+        reported=reported(resource, REFRESHED),
+        is_refresh=True,
+    )
     return replace(search, refresh=refresh)
 
 
-def is_starting(cluster: CustomResource) -> bool:
-    """Whether a cluster may still need the backups of the one that its request names, to get its first data."""
-    return not BackupSearch(reported=_reported(cluster)).concluded
+def _of_other_revisions(cluster: CustomResource, own: list[Location]) -> list[Location]:
+    """Like second copies, they are only read. Their Jobs run like that of the first schedule."""
+    return [
+        replace(first, destination=to, prefix=to.prefix or "", role="copy")
+        for first in own[:1]
+        for to in of_other_revisions(cluster)
+    ]
 
 
 def _by_job(locations: Iterable[Location], meta: ObjectMeta) -> dict[str, Location]:
@@ -199,11 +209,6 @@ def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bo
         epoch(found.creation_timestamp) < cutoff and not (found.deletion_timestamp or has_previous_owner(found, meta))
         for found in (one.metadata for kind in (PVC, STATEFUL_SET) for one in world.owned(key, kind))
     )
-
-
-def _reported(resource: CustomResource, type_: str = EARLIER_BACKUPS_IGNORED) -> Condition | None:
-    found = resource.condition(type_)
-    return Condition(type_, found["status"], found.get("reason", ""), found.get("message", "")) if found else None
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:

@@ -12,6 +12,7 @@ from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
 from common.features.backups.locations.records import location_secrets
 from common.features.backups.recovery.consent import readers_of
+from common.features.backups.recovery.progress import of_other_revisions
 from common.features.backups.retirement.records import compact_time
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource, Kind
@@ -166,5 +167,6 @@ def _still_in_use(
     remembered = location_secrets(cluster)
     if remembered is None:
         return tuple(others[name] for name in earlier)
-    in_use = (name for name in earlier if name in remembered or name.encode() in accepted_json(cluster))
+    needed = {*remembered, *(to.secret_name for to in of_other_revisions(cluster))}
+    in_use = (name for name in earlier if name in needed or name.encode() in accepted_json(cluster))
     return tuple(others[name] for name in in_use)

@@ -10,7 +10,7 @@ from common.control.plan import Plan
 from common.control.upkeep import BackgroundWork, Upkeep
 from common.features.backups.recovery.consent import readers_of
 from common.features.backups.recovery.named_cluster import recorded_access, source_secret
-from common.features.backups.recovery.observe import is_starting
+from common.features.backups.recovery.progress import is_starting
 from common.features.backups.recovery.restore_from import read_request, restore_fields
 from common.features.classes.backups.keeper import CHECK_SECONDS, CONFLICT_RETRY_SECONDS, RETRY_SECONDS
 from common.kube.client import Client

@@ -7,7 +7,7 @@ import pytest
 from common.features.backups.schedules.storage_checks import INTERVAL_SECONDS, MAX_UNREAD_SECONDS
 from common.kube.resource import JOB
 from common.testing.conformance.scenario import open_scenario
-from common.testing.kubernetes.documents import name_of
+from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.pods import ProcessExit
 from common.text import epoch
 from tests.conformance.test_objectives import ask_for_recovery, reported, with_the_replicated_application
@@ -53,6 +53,11 @@ def checks(scenario):
     return [name for name in map(name_of, scenario.kubernetes.api.all(JOB)) if "-check-" in name]
 
 
+def snapshots_succeed(scenario):
+    owners = (scenario.user.cluster, *scenario.kubernetes.api.all(scenario.adapter.application.snapshot))
+    return next(filter(None, (condition_of(owner, "SnapshotsSucceed") for owner in owners)))
+
+
 @pytest.mark.parametrize("application", APPLICATIONS)
 def test_revoked_credentials_and_deleted_backups_end_the_green_verdict(met):
     adapter = met.adapter
@@ -66,21 +71,30 @@ def test_revoked_credentials_and_deleted_backups_end_the_green_verdict(met):
     assert met.kubernetes.now < epoch(taken) + MAX_UNREAD_SECONDS
     met.wait(120)
     assert [check.option("taken") for check in adapter.checks] == [taken]
+    failing = snapshots_succeed(met)
+    assert (failing["status"], failing["reason"]) == ("False", "AccessDenied")
+    assert "The storage says no" in failing["message"]
+
+    met.kubernetes.api.delete(JOB, *checks(met))
+    assert not met.wait(60, lambda: snapshots_succeed(met)["status"] != "False")
+    assert len(adapter.checks) == 2
 
     adapter.failure = ""
-    skip(met, 3300)
+    skip(met, 3400)
     becomes(met, "Met", "True", seconds=400)
     assert reported(met).read_time > taken
+    assert snapshots_succeed(met)["status"] == "True"
     assert met.wait(60, lambda: not checks(met))
 
     adapter.failure = "SnapshotMissing"
     verdicts = set()
     skip(met, INTERVAL_SECONDS - 600)
-    assert met.wait(3000, lambda: len(adapter.checks) == 3)
+    assert met.wait(3000, lambda: len(adapter.checks) == 4)
     met.wait(120, lambda: verdicts.add(verdict(met)))
     assert ("Unprotected", "False") in verdicts
     becomes(met, "Met", "True")
     assert reported(met).loss.seconds < 300
+    assert snapshots_succeed(met)["status"] == "True"
 
 
 @pytest.mark.parametrize("state", ["pause", "hibernate"])

@@ -16,8 +16,9 @@ from common.features.backups.formats.report import CHECKS_SKIPPED
 from common.features.backups.schedules.copy_names import COPIES_CONDITION
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observed_copies import CopyRun, DesiredCopy, ObservedCopies
+from common.features.backups.schedules.problems import destination_problems
 from common.features.backups.schedules.risks import destination_risks, with_risks
-from common.features.backups.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
+from common.features.backups.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS
 from common.features.backups.schedules.schedule_metrics import ScheduledTask
 from common.storage.failure import OBJECT_LOCKED, stored_failure
 from common.text import epoch, timestamp

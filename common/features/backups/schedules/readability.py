@@ -10,7 +10,7 @@ from common.features.backups.formats.report import SNAPSHOT_MISSING
 from common.features.backups.schedules.backup_volumes import VOLUME_MISSING
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observed_locations import ObservedLocations
-from common.features.backups.schedules.rules import destination_problems
+from common.features.backups.schedules.problems import destination_problems
 from common.features.backups.schedules.storage_checks import check_job_name
 from common.storage import failure
 from common.text import epoch, timestamp

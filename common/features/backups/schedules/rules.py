@@ -10,9 +10,8 @@ from msgspec import Struct
 
 from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
-from common.features.backups.api import Destination, ScheduleWithDrill, SnapshotSchedule
-from common.features.backups.coverage import COVERAGE_SHRANK, LOG_DAMAGED
-from common.features.backups.schedules.backup_volumes import volume_problem
+from common.features.backups.api import ScheduleWithDrill, SnapshotSchedule
+from common.features.backups.coverage import COVERAGE_SHRANK
 from common.features.backups.schedules.drill_failures import drill_failure, is_retrying
 from common.features.backups.schedules.missed_runs import missed_runs_finding, with_stranded_pod
 from common.features.backups.schedules.observation import (
@@ -23,10 +22,12 @@ from common.features.backups.schedules.observation import (
     ObservedSnapshots,
     SnapshotEntry,
 )
+from common.features.backups.schedules.problems import destination_problems, retention_warning
+from common.features.backups.schedules.readability import FOUND_BY_OPERATOR
 from common.features.backups.schedules.risks import destination_risks, expiry_risks, with_risks
-from common.storage.addressing import virtual_host_error
-from common.storage.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE, stored_failure
-from common.storage.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
+from common.features.backups.schedules.schedule_status import schedule_status
+from common.features.backups.schedules.storage_checks import check_job_name, is_check_due
+from common.storage.failure import stored_failure
 from common.text import epoch
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
 
@@ -65,7 +66,8 @@ def snapshot_condition[T: SnapshotEntry](
     for index, s in enumerate(schedules):
         field = path.format(index)
         unusable = schedule_finding(snapshots, s, field, sharers(s))
-        if problem := unusable or run_finding(snapshots, s, now) or missed_runs_finding(snapshots, s, now):
+        failure = unusable or run_finding(snapshots, s, now) or check_finding(snapshots, s)
+        if problem := failure or missed_runs_finding(snapshots, s, now):
             problems.append(problem)
         if not s.suspend:
             risks += destination_risks(snapshots, s.destination, f"{field}.destination")
@@ -108,16 +110,6 @@ def _last_result[T: SnapshotEntry](snapshots: ObservedSnapshots[T], active: Sequ
     return Condition(SNAPSHOTS_CONDITION, "True", next(iter(warnings.values())).reason, message[:1500])
 
 
-def retention_warning[T: SnapshotEntry](run: ObservedRun[T] | None) -> Event | None:
-    """Return why a Job that stored its snapshot did not delete the expired ones."""
-    if run is None or run.outcome is None or not run.outcome.warning:
-        return None
-    warning = stored_failure(run.outcome.warning)
-    if warning.reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK, LOG_DAMAGED):
-        return Event("Warning", warning.reason, warning.message)
-    return Event("Warning", "RetentionFailed", run.outcome.warning)
-
-
 def schedule_finding[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str, sharers: str = ""
 ) -> SpecFinding | None:
@@ -147,27 +139,6 @@ def _finding(schedule: SnapshotSchedule, reason: str, problem: str, field: str, 
     return SpecFinding(reason, f"Schedule {schedule.name}: {problem}", field, error)
 
 
-def destination_problems[T: SnapshotEntry](
-    snapshots: ObservedSnapshots[T], to: Destination, sharers: str
-) -> Iterator[tuple[str, str, str]]:
-    """Yield the reason, the message and the field of each problem."""
-    if to.virtual_host and (problem := virtual_host_error(to.name, to.endpoint or "")):
-        yield VIRTUAL_HOST_UNUSABLE, problem, "pathStyle"
-    encryption_secret = to.client_encryption.secret_name if to.client_encryption else None
-    for secret, check, field in (
-        (to.secret_name, None if to.web_identity else KEYS_PROBLEMS.get(to.provider), "secretName"),
-        (encryption_secret, encryption_keys_problem, "clientEncryption.secretName"),
-    ):
-        if secret is None:
-            continue
-        if secret in snapshots.missing_secrets:
-            yield "SecretMissing", f"Secret {secret} does not exist; create it", field
-        elif secret in snapshots.secret_keys and check and (problem := check(secret, snapshots.secret_keys[secret])):
-            yield "SecretIncomplete", problem, field
-    if (unusable := volume_problem(snapshots.volumes, to, sharers)) is not None:
-        yield unusable.code, unusable.message, "volume.claimName"
-
-
 def run_finding[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float
 ) -> SpecFinding | None:
@@ -188,6 +159,22 @@ def run_finding[T: SnapshotEntry](
     failed = ", ".join(run.name for run in takewhile(lambda run: not run.succeeded, finished))
     message = f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
     return SpecFinding(newest.reason, with_stranded_pod(message, snapshots, schedule), error=False)
+
+
+def check_finding[T: SnapshotEntry](snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule) -> SpecFinding | None:
+    """Return why the check of a schedule's storage has failed. That stands until a Job has read the backups."""
+    stored = schedule_status(snapshots, schedule)
+    locations = snapshots.locations
+    if not (stored.unreadable and stored.read_time) or stored.unreadable in FOUND_BY_OPERATOR:
+        return None
+    if not is_check_due(locations.key, stored, locations.now):
+        return None
+    name = check_job_name(locations.key, stored)
+    cause = next((run.result.message for run in locations.runs if run.name == name), "")
+    message = f"Schedule {schedule.name}: the check of its backups in {stored.destination} has failed"
+    if cause:
+        message += f": {cause.removesuffix('.')}. It is repeated after an hour; to repeat it now, delete Job {name}"
+    return SpecFinding(stored.unreadable, message, error=False)
 
 
 def _is_stuck[T: SnapshotEntry](run: ObservedRun[T], now: float) -> bool:

@@ -12,7 +12,7 @@ from msgspec import Struct
 from common.features.backups.api import ScheduleWithDrill, SnapshotSchedule
 from common.features.backups.schedules.cron_times import CronTimes, last_common_success, success_deadline
 from common.features.backups.schedules.observation import ObservedCronJob, ObservedSnapshots, SnapshotEntry
-from common.features.backups.schedules.rules import run_finding, schedule_finding
+from common.features.backups.schedules.rules import check_finding, run_finding, schedule_finding
 from common.workload.schedule import is_never_due, schedule_error
 
 
@@ -50,13 +50,14 @@ def schedule_metrics[T: SnapshotEntry](
     for schedule in schedules:
         if schedule.suspend:
             continue
+        failure = schedule_finding(snapshots, schedule, "") or run_finding(snapshots, schedule, now)
         metrics |= ScheduledTask(
             task="snapshot",
             name=schedule.name,
             schedule=schedule.schedule,
             time_zone=schedule.time_zone,
             cron_jobs=_times(snapshots.schedules, schedule.name),
-            failing=bool(schedule_finding(snapshots, schedule, "") or run_finding(snapshots, schedule, now)),
+            failing=bool(failure or check_finding(snapshots, schedule)),
             succeeded=snapshots.last_success(schedule.name),
         ).metrics()
     return metrics

@@ -15,10 +15,10 @@ from common.features.backups.formats.report import SNAPSHOT_MISSING
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.missed_runs import GRACE_SECONDS
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry, SnapshotOutcome
+from common.features.backups.schedules.problems import retention_warning
 from common.features.backups.schedules.readability import with_readability
 from common.features.backups.schedules.reclaim import VOLUME_NOT_CHECKED
 from common.features.backups.schedules.risks import destination_risks, expiry_risks
-from common.features.backups.schedules.rules import retention_warning
 from common.text import epoch, timestamp
 from common.workload.schedule import is_never_due, schedule_error
 

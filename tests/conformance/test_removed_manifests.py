@@ -7,6 +7,8 @@ import pytest
 from common.kube.resource import NAMESPACE, PVC, SECRET
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import merged, name_of
+from common.workload.manifests import encode_data
+from tests.conformance.es.adapter import KEYS
 from tests.conformance.verdicts.clusters import APPLICATIONS
 from tests.conformance.verdicts.plan_command import run_plan
 
@@ -113,3 +115,38 @@ def test_a_removed_schedule_is_data_loss_only_if_it_is_the_last(scenario, plan_w
     assert not losses(report)
     assert "stay restorable" in report["resources"][0]["notes"][0]
     assert not losses(plan_without(schedule, scenario.user.manifest))
+
+
+@pytest.mark.parametrize("scenario", ["etcd", "prometheus"], indirect=True)
+def test_the_secret_of_a_location_that_the_same_change_leaves_is_data_loss(scenario, plan_without):
+    api = scenario.kubernetes.api
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "old"}, "data": encode_data(KEYS)}
+    api.create(secret, SECRET)
+    api.create(merged(secret, {"metadata": {"name": "new"}}), SECRET)
+
+    def manifests(**secrets):
+        """Each keyword names a schedule and its bucket."""
+        schedules = {
+            name: {"schedule": "@daily", "destination": {"bucket": name, "secretName": secret_name}}
+            for name, secret_name in secrets.items()
+        }
+        if scenario.application == "etcd":
+            listed = [{"name": name, **schedule} for name, schedule in schedules.items()]
+            return [merged(scenario.user.manifest, {"spec": {"snapshots": listed}})]
+        kind = {"apiVersion": "data.triad.dev/v1", "kind": "PrometheusSnapshot"}
+        specs = {name: {"prometheusName": "db", **schedule} for name, schedule in schedules.items()}
+        return [kind | {"metadata": {"name": name}, "spec": spec} for name, spec in specs.items()]
+
+    before = manifests(first="old", second="new")
+    for manifest in before:
+        api.apply(manifest, "kubectl")
+    scenario.wait(60)
+
+    def losses(*removed, **secrets):
+        report = plan_without(*before, *removed, added=manifests(**secrets))
+        assert report["resources"], report
+        return [loss["name"] for one in report["resources"] for loss in one["dataLoss"]]
+
+    assert losses(secret, second="new") == ["old"]
+    assert losses(second="new") == []
+    assert losses(secret, first="new", second="new") == []

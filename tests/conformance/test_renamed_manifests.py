@@ -5,8 +5,8 @@ import json
 import pytest
 
 from common.keys import user_keys
-from common.kube.resource import NAMESPACE
-from common.testing.kubernetes.documents import merged
+from common.kube.resource import NAMESPACE, PVC
+from common.testing.kubernetes.documents import merged, name_of
 from tests.conformance.classes.conftest import operator_namespace, team
 from tests.conformance.classes.test_data_loss_gate import ETCD_AND_PROMETHEUS, start
 from tests.conformance.test_first_snapshot import newest_time
@@ -79,3 +79,30 @@ def test_a_move_out_of_the_folder_of_a_class_needs_the_consent_that_is_applied(t
     team.api.apply(merged(old, consent), "kubectl")
     team.scenario.wait(10)
     assert not errors(merged(old, consent))
+
+
+@ETCD_AND_PROMETHEUS
+def test_a_move_may_delete_the_namespace_but_not_the_other_clusters_in_it(team, tmp_path):
+    start(team)
+    team.api.create({"metadata": {"name": "shop"}}, NAMESPACE)
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}}
+    old = merged(team.manifest(), {"metadata": {"namespace": "default"}})
+    volumes = sorted(map(name_of, team.api.all(PVC)))
+    (tmp_path / "before.yaml").write_text("\n---\n".join(map(json.dumps, (namespace, old))))
+    (tmp_path / "after.yaml").write_text(json.dumps(successor(old, "default/db", namespace="shop")))
+
+    def lost():
+        files = ("-f", str(tmp_path / "after.yaml"), "--base", str(tmp_path / "before.yaml"))
+        result = run_plan(team.scenario.adapter, *files, "-o", "json", namespace=None)
+        assert result.stdout, result.exception
+        (deleted,) = (one for one in json.loads(result.stdout)["resources"] if one["kind"] == "Namespace")
+        return sorted(loss["name"] for loss in deleted["dataLoss"] if not loss.get("replicated"))
+
+    assert lost() == volumes != []
+    team.api.apply(merged(old, {"metadata": {"annotations": {user_keys.SHARE_BACKUPS_WITH: "shop"}}}), "kubectl")
+    team.scenario.wait(120)
+    assert not lost()
+
+    team.api.apply(merged(old, {"metadata": {"name": "other"}}), "kubectl")
+    assert team.scenario.wait(300, lambda: len(team.api.all(PVC)) == 2 * len(volumes))
+    assert lost() == sorted({*map(name_of, team.api.all(PVC))} - {*volumes})

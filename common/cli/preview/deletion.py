@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from common.cli.preview.schedules import Change
 from common.cli.preview.worlds import Worlds
 from common.control.operator import World
 from common.control.reconcile.bookkeeping import resource_key
@@ -30,7 +31,9 @@ _COPY = "Its second copy is left behind. It does not expire, and no recovery sea
 _ROOT_KEY = "It is the root key of a class. Without it, the backups of a lost namespace cannot be decrypted"
 
 
-def deletion_forecast(resource: Resource, namespace: str, name: str, worlds: Sequence[Worlds]) -> Forecast:
+def deletion_forecast(
+    resource: Resource, namespace: str, name: str, change: Change, worlds: Sequence[Worlds]
+) -> Forecast:
     """Return the effects. Those of a CRD, Namespace, Secret or PVC are empty if it concerns no cluster."""
     if resource == CRD:
         return _of_definition(name, worlds)
@@ -49,7 +52,7 @@ def deletion_forecast(resource: Resource, namespace: str, name: str, worlds: Seq
     if resource == NAMESPACE:
         forecasts = [_of_cluster(cluster, world, with_namespace=True) for cluster, world in clusters]
     else:
-        forecasts = [_of_input(resource, name, cluster, world) for cluster, world in clusters]
+        forecasts = [_of_input(resource, name, cluster, change, world) for cluster, world in clusters]
     return Forecast(
         removed=tuple(pod for one in forecasts for pod in one.removed),
         data_loss=tuple(dict.fromkeys(loss for one in forecasts for loss in one.data_loss)),
@@ -129,17 +132,18 @@ def _backup_notes(cluster: CustomResource, world: World) -> Iterator[str]:
             yield f"{stops}. Its backups up to {loss.recovery_point} stay in {url}, and no longer expire."
 
 
-def _of_input(resource: Resource, name: str, cluster: CustomResource, world: World) -> Forecast:
+def _of_input(resource: Resource, name: str, cluster: CustomResource, change: Change, world: World) -> Forecast:
     """Return what a cluster loses with a Secret or a PVC."""
     subject = _subject(cluster)
     losses = []
     messages = []
     if resource == PVC and any(pvc.metadata.name == name for pvc in world.owned(resource_key(cluster), PVC)):
         losses.append(DataLoss(PVC.kind, name, f"It has data of {subject}"))
-    current = [schedule.spec for schedule in effective_schedules(cluster, world)]
+    left = change.left_schedules(cluster, world)
+    current = [one.spec for one in effective_schedules(cluster, world) if one.spec not in left]
     former = [replace(schedule_of(one), copy=None) for one in locations_of(cluster) if one.state != "Current"]
     in_use = {place.secret_name for schedule in current for place in _places(schedule)}
-    for schedule in (*current, *former):
+    for schedule in (*current, *left, *former):
         is_former = schedule not in current
         backups = f"{'earlier ' if is_former else ''}backups of schedule {schedule.name} of {subject}"
         encryption = schedule.destination.client_encryption

@@ -13,7 +13,7 @@ from common.cli.preview import files
 from common.cli.preview.coverage import FLUX_GROUP, Ledger, group_and_kind
 from common.cli.preview.deletion import deletion_forecast, root_key_forecast
 from common.cli.preview.result import Preview
-from common.cli.preview.schedules import with_ended_backups
+from common.cli.preview.schedules import Change, with_ended_backups
 from common.cli.preview.worlds import Overlay, Worlds, load_worlds
 from common.cli.session import Session
 from common.engine.forecast.result import Forecast
@@ -75,12 +75,14 @@ def preview_removals(
                 deleted[preview] = resource
     if session is not None and deleted:
         worlds = asyncio.run(_load(session, deleted))
+        change = Change.of(deleted, present, namespace)
         forecasts = {
-            one: deletion_forecast(resource, one.namespace, one.name, worlds) for one, resource in deleted.items()
+            one: deletion_forecast(resource, one.namespace, one.name, change, worlds)
+            for one, resource in deleted.items()
         }
         relevant = (one for one in deleted if deleted[one] not in _OF_ANY_APPLICATION or forecasts[one] != Forecast())
         previews += (replace(one, forecast=forecasts[one]) for one in relevant)
-        previews = with_ended_backups(previews, present, namespace, worlds)
+        previews = with_ended_backups(previews, change, worlds)
     return previews
 
 

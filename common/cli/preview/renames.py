@@ -14,6 +14,7 @@ from common.cli.preview.result import Preview
 from common.cli.preview.worlds import Overlay, load_worlds
 from common.cli.session import Session
 from common.control.annotations.values import parse_namespaces, parse_yaml
+from common.control.reconcile.bookkeeping import resource_key
 from common.engine.forecast.result import Forecast
 from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, SEARCH_FAILED
 from common.features.classes.backups.grant import recorded_grant
@@ -22,6 +23,7 @@ from common.features.recoverability.assessment import assess
 from common.keys import DECLARED, user_keys
 from common.kube.client import Client
 from common.kube.errors import Forbidden
+from common.kube.resource import NAMESPACE, POD, PVC
 from common.manifests.document import Document
 from common.resources.kind import Kind
 from common.workload.restore_from import split_reference
@@ -36,6 +38,8 @@ class _Source(NamedTuple):
     has_class_backups: bool
     recovery_point: str = ""
     """The time up to which a recovery would get its data; empty if there is none, or if that is not known."""
+    volumes: frozenset[tuple[str, str]] = frozenset()
+    """The kinds and names of the objects that hold its data."""
 
 
 def with_renames(
@@ -51,9 +55,12 @@ def with_renames(
         named = _predecessor(new, new.document)
         if named in deleted and _has_not_started(new, kind, earlier, session):
             old = results[deleted[named]]
-            live = None if session is None else asyncio.run(_of_live_cluster(old, kind, session))
+            live = None if session is None else asyncio.run(_of_live_cluster(old, new.namespace, kind, session))
             source = live or _of_manifest(earlier[named])
-            results[deleted[named]], results[index] = _hand_over(old, new, new.document, source)
+            results[index] = _as_successor(old, new, new.document, source)
+            if source.recovery_point and _may_read(old, new, source):
+                holders = {named} if old.namespace == new.namespace else {named, (NAMESPACE.kind, "", old.namespace)}
+                results = [_hand_over(one, new, source) if one.subject in holders else one for one in results]
         elif named not in deleted and new.action == "create" and new.subject not in earlier:
             results[index] = _with_notes(new, _remedies(new, kind, (previews[one] for one in deleted.values())))
     return results
@@ -96,42 +103,56 @@ def _of_manifest(document: Document) -> _Source:
     return _Source(value(annotations, str, user_keys.SHARE_BACKUPS_WITH), has_class and not has_own)
 
 
-async def _of_live_cluster(old: Preview, kind: Kind, session: Session) -> _Source | None:
+async def _of_live_cluster(old: Preview, new_namespace: str, kind: Kind, session: Session) -> _Source | None:
+    """The backups on a PVC cannot follow the cluster to another namespace."""
     (application,) = applications_for([old])
     async with Client(session.access) as client, Overlay(session.access, ()) as overlay:
         world = (await load_worlds(application.operator(), client, overlay, [old.namespace])).before
     cluster = world.custom[kind.key].get(old.namespace, old.name)
     if cluster is None:
         return None
+    key = resource_key(cluster)
     schedules = effective_schedules(cluster, world)
     grant = recorded_grant(cluster)
     granted = () if grant is None else grant.secret_names
-    assessments = [assess(one.evidence, world.now, is_current=False) for one in schedules]
+    readable = (one for one in schedules if one.spec.destination.volume is None or new_namespace == old.namespace)
+    assessments = [assess(one.evidence, world.now, is_current=False) for one in readable]
     points = (one.loss.recovery_point for one in assessments if one.loss and not one.loss.omitted)
     return _Source(
         shared_with=cluster.metadata.annotations.get(user_keys.SHARE_BACKUPS_WITH, ""),
         has_class_backups=any(one.spec.destination.secret_name in granted for one in schedules),
         recovery_point="" if any(one.doubt for one in assessments) else max(points, default=""),
+        volumes=frozenset((one.kind, found.metadata.name) for one in (PVC, POD) for found in world.owned(key, one)),
     )
 
 
-def _hand_over(old: Preview, new: Preview, document: Document, source: _Source) -> tuple[Preview, Preview]:
-    """Return both previews. The volumes of the deleted cluster are no loss if its successor gets a backup."""
-    has_consent = new.namespace in (old.namespace, *parse_namespaces(source.shared_with))
-    if source.has_class_backups and not has_consent:
+def _may_read(old: Preview, new: Preview, source: _Source) -> bool:
+    return not source.has_class_backups or new.namespace in (old.namespace, *parse_namespaces(source.shared_with))
+
+
+def _as_successor(old: Preview, new: Preview, document: Document, source: _Source) -> Preview:
+    if not _may_read(old, new, source):
         message = (
             f"It would wait for the backups of {old}, which does not share them with namespace {new.namespace}. Apply "
             f"the annotation {user_keys.SHARE_BACKUPS_WITH}={new.namespace} to that cluster first, and delete it in a "
             "later change"
         )
         field = "metadata.annotations" if _uses_annotation(new) else "spec.restoreFrom.predecessor"
-        return old, replace(new, findings=(*new.findings, document.locate(message, field, reason=SEARCH_FAILED)))
+        return replace(new, findings=(*new.findings, document.locate(message, field, reason=SEARCH_FAILED)))
     if not source.recovery_point:
-        return old, _with_notes(new, [f"It starts only if {old} has a backup, and none is known that it can rely on."])
-    why = f"{new} starts from the backups instead"
-    losses = tuple(replace(loss, why=why, replicated=True) for loss in old.forecast.data_loss)
+        return _with_notes(new, [f"It starts only if {old} has a backup, and none is known that it can rely on."])
     note = f"It starts from the newest backup of {old}, now that of {source.recovery_point}, and lacks later writes."
-    return replace(old, forecast=replace(old.forecast, data_loss=losses)), _with_notes(new, [note])
+    return _with_notes(new, [note])
+
+
+def _hand_over(deleted: Preview, new: Preview, source: _Source) -> Preview:
+    """The volumes that go with a cluster or its Namespace are no loss, because its successor gets a backup."""
+    why = f"{new} starts from the backups instead"
+    losses = tuple(
+        replace(loss, why=why, replicated=True) if (loss.kind, loss.name) in source.volumes else loss
+        for loss in deleted.forecast.data_loss
+    )
+    return replace(deleted, forecast=replace(deleted.forecast, data_loss=losses))
 
 
 def _remedies(new: Preview, kind: Kind, deleted: Iterable[Preview]) -> Iterator[str]:

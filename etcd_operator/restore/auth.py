@@ -18,7 +18,7 @@ from etcd_operator.workload.objects import auth_config_map
 def auth_reset(observed: Observation) -> AuthReset | None:
     """Return what the members change in the restored data, or None if the operator does not manage its access.
 
-    An operator that logs in with a password needs the one in the data, and may not know it.
+    If the password with which the operator logs in is missing, it needs the one in the data, and may not know it.
     """
     goal = auth_goal(observed)
     managed = observed.auth.managed
@@ -28,9 +28,16 @@ def auth_reset(observed: Observation) -> AuthReset | None:
     reset = AuthReset(enable=certificate_is_root(observed.tls), unrecorded=tuple(created))
     if goal.auth is None:
         return replace(reset, keep=tuple(sorted(managed.users.intersection(created) | {ROOT})))
-    if not certificate_is_root(observed.tls):
+    if lacks_root_password(observed):
         return replace(reset, keep=tuple(sorted(goal.declared.users)))
-    return reset
+    return reset if reset.enable else replace(reset, enable=True, root_password=observed.auth.login)
+
+
+def lacks_root_password(observed: Observation) -> bool:
+    """Whether the operator has to log in, but the Secret with root's password, or its key, is missing."""
+    auth = observed.auth
+    is_missing = auth.login is None or ROOT in auth.unreadable_passwords
+    return auth_goal(observed).enabled and is_missing and not certificate_is_root(observed.tls)
 
 
 def is_recreating_users(observed: Observation) -> bool:

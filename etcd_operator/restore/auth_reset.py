@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.sdk.resources import PasswordSource
+
+ROOT_PASSWORD_FILE = "/var/run/triad/root/password"  # noqa: S105 - a path
+
 
 class AuthReset(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
     """Deletes the users in the ownership record, and clears root's password. The operator then sets the current ones.
@@ -17,3 +21,5 @@ class AuthReset(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only
     """Users that stay as they are, because the operator may be unable to recreate them."""
     unrecorded: tuple[str, ...] = ()
     """The users that the operator has created, for data that has no ownership record."""
+    root_password: PasswordSource | None = None
+    """Set if the operator logs in as root. The data may be that of another cluster, whose password it does not know."""

@@ -57,6 +57,7 @@ def with_restore_containers(
         restore=snapshot_restore_args(active, name, urls, "$(POD_NAME)", version),
         staged=active.staged,
         swap=swap_args(active),
+        root_password=active.auth and active.auth.root_password,
         s3_secret="" if active.staged else active.destination.secret_name or "",
         resources=resources,
         container_security={**container_security(), **user},

@@ -2,24 +2,29 @@
 
 It takes no safety snapshot, because the schedule asks to discard the data. It cannot protect its snapshot from the
 source's retention, and can lose its access at any time, so the members stop only once their volumes have the new data.
+That is not possible with emptyDirs or ReadWriteOncePod volumes.
 """
 
 from msgspec.structs import replace
 
-from common.sdk import Delete, Plan, Step
+from common.sdk import Condition, Delete, Plan, Step
 from common.sdk.control import REQUEUE_WAIT_SECONDS
 from common.sdk.engine import Outcome, combine
 from common.sdk.recovery import plan_refresh, postpone_refresh, refresh_failed, refreshing, selected_refresh
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.operations.gate import RESUMED, base_gate, restore_operation
+from etcd_operator.restore.auth import lacks_root_password
 from etcd_operator.restore.checks import stop_obstacle, unfinished_requests
 from etcd_operator.restore.first_data import ETCD, awaits_restore
 from etcd_operator.restore.new_cluster import newest_source
 from etcd_operator.restore.objects import job_context, member_version, selection_steps
 from etcd_operator.restore.observation import REFRESH_FIELD, RestoreRequest, destination_digest, make_restore_id
-from etcd_operator.restore.recovery import describe_selection
+from etcd_operator.restore.recovery import ActiveRestore, describe_selection
+from etcd_operator.restore.report import STUCK_REFRESH_ADVICE
 from etcd_operator.restore.selection import select
 from etcd_operator.restore.staging import can_stage, has_given_up
+
+_ROOT_PASSWORD = "the password in spec.auth.rootPasswordSecret, which the new data needs; add it"  # noqa: S105
 
 
 def with_refresh(observed: Observation) -> Observation:
@@ -46,6 +51,8 @@ def _obstacle(observed: Observation, request: RestoreRequest) -> str:
     ready = {pod.name for pod in observed.pods if pod.ready}
     if not observed.has_quorum or not ready.issuperset(map(observed.pod_name, range(observed.spec.size))):
         return "all members to be ready"
+    if lacks_root_password(observed):
+        return _ROOT_PASSWORD
     if has_given_up(observed, request.id):
         return "its next attempt"
     if can_stage(observed) and (state.leftovers or (state.staging is not None and state.staging.id != request.id)):
@@ -60,13 +67,22 @@ def report_refresh(observed: Observation, outcome: Outcome) -> Plan | None:
     if search.refresh is None or awaits_restore(observed) or observed.former:
         return None
     if active is not None and active.asked_by == REFRESH_FIELD:
-        return Plan(conditions=(refreshing(f"Restoring {describe_selection(active.chosen)}"),))
+        return Plan(conditions=(_while_restoring(observed, active),))
     if active is not None and observed.history.ancestry is None:
         return None  # the first start
     plan = plan_refresh(search, ETCD, observed.history.ancestry, lambda _: _select_data(observed))
     if outcome.is_halted:
         return postpone_refresh(plan, "spec.paused to be unset" if observed.spec.paused else "a valid spec")
     return postpone_refresh(plan, RESUMED) if outcome.is_stopped else combine(_stop_earlier_selections(observed), plan)
+
+
+def _while_restoring(observed: Observation, active: ActiveRestore) -> Condition:
+    data = describe_selection(active.chosen)
+    has_failed = any(pod.failure_reason for pod in observed.pods)
+    if active.stage == "Restoring" and has_failed and not observed.has_quorum:
+        message = f"The cluster is down, because it cannot start from {data}{observed.pod_problems}"
+        return refresh_failed(f"{message}. {STUCK_REFRESH_ADVICE}")
+    return refreshing(f"Restoring {data}")
 
 
 def _stop_earlier_selections(observed: Observation) -> Plan | None:
@@ -101,7 +117,7 @@ def _problem(observed: Observation, request: RestoreRequest) -> str:
     run = select(request, observed.restores.runs).run
     if run is not None and (run.stall_reason or (run.ended and not run.succeeded)):
         return f"Job {run.name} cannot verify the snapshot: {run.stall_reason or run.why}"
-    if obstacle := stop_obstacle(observed, request):
+    if obstacle := _ROOT_PASSWORD if lacks_root_password(observed) else stop_obstacle(observed, request):
         return f"The refresh waits for {obstacle}"
     staging = observed.recovery_state.staging
     if staging is not None and has_given_up(observed, request.id):

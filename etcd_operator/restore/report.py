@@ -10,6 +10,12 @@ from etcd_operator.restore.observation import REFRESH_FIELD
 from etcd_operator.restore.recovery import FinishedRecovery, RecoveryState, describe_data
 from etcd_operator.restore.safety import undo_advice
 
+STUCK_REFRESH_ADVICE = (
+    "The pods keep retrying, which needs spec.restoreFrom.schedule and the consent of the source. If the snapshot is "
+    "gone or the consent stays withdrawn, delete this resource and its PVCs, and create it again. It then starts from "
+    "its own backups if it has any"
+)
+
 
 def with_loss_event(plan: Plan, done: FinishedRecovery) -> Plan:
     """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""

@@ -6,13 +6,16 @@ size of the data. Sources: etcd server/storage/schema (auth.go, auth_users.go, a
 
 from __future__ import annotations
 
+import hashlib
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from aetcd import rpc
+lazy import bcrypt
 
+from etcd_operator.auth.login import password_text
 from etcd_operator.auth.observation import ROOT, Grant
 from etcd_operator.auth.record import COMPLETE, ENABLED, RECORD_ROLE, USER, names_in
 from etcd_operator.backup.jobs.snapshot_file import BoltReader, translate_format_errors
@@ -28,27 +31,39 @@ _TRUE = b"\x01"
 _ROOT = ROOT.encode()
 _RECORD_ROLE = RECORD_ROLE.encode()
 _BCRYPT_COST = 4  # the minimum; a random password needs no slow hash
+_ETCD_BCRYPT_COST = 10
+_BCRYPT_MAX_BYTES = 72
 _AuthStore = dict[bytes, dict[bytes, bytes]]
 
 
-def reset_auth(database: Path, reset: AuthReset) -> None:
+def reset_auth(database: Path, reset: AuthReset, root_hash: bytes = b"") -> None:
     """Change the database in place. This is safe to interrupt, and repeating it changes nothing."""
     with _edit_auth_store(database) as store:
         _revoke(store, reset)
         if reset.enable and store[_STATUS].get(_ENABLED_KEY) != _TRUE:
             _enable(store)
+        if root_hash:
+            _set_root_hash(store, root_hash)
+
+
+def hash_root_password(password: bytes, restore_id: str) -> bytes:
+    """Return the same hash for every member of one restore."""
+    salt = f"$2b${_ETCD_BCRYPT_COST}${hashlib.sha256(restore_id.encode()).hexdigest()[:21]}."
+    return bcrypt.hashpw(password_text(password).encode()[:_BCRYPT_MAX_BYTES], salt.encode())
 
 
 def set_root_password(database: Path, password: str) -> None:
     """Let root log in with a random password, if the database has authentication enabled."""
-    import bcrypt  # only a drill needs it
-
     with _edit_auth_store(database) as store:
         if store[_STATUS].get(_ENABLED_KEY) == _TRUE:
-            root = rpc.User.FromString(store[_USERS].get(_ROOT, b""))
-            root.password = bcrypt.hashpw(password.encode(), bcrypt.gensalt(_BCRYPT_COST))
-            root.options.no_password = False
-            store[_USERS][_ROOT] = root.SerializeToString()
+            _set_root_hash(store, bcrypt.hashpw(password.encode(), bcrypt.gensalt(_BCRYPT_COST)))
+
+
+def _set_root_hash(store: _AuthStore, hashed: bytes) -> None:
+    root = rpc.User.FromString(store[_USERS].get(_ROOT, b""))
+    root.password = hashed
+    root.options.no_password = False
+    store[_USERS][_ROOT] = root.SerializeToString()
 
 
 @contextmanager

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import msgspec
 
+from common.sdk import Failure
 from common.sdk.jobs import add_bucket_options, add_termination_log_option, bucket_config_from, run_restore_job
 from common.sdk.recovery import Branch
 from common.sdk.storage import (
@@ -18,7 +19,7 @@ from common.sdk.storage import (
     remove_path,
     translate_volume_errors,
 )
-from etcd_operator.restore.auth_reset import AuthReset
+from etcd_operator.restore.auth_reset import ROOT_PASSWORD_FILE, AuthReset
 from etcd_operator.restore.jobs import staging
 from etcd_operator.restore.jobs.fetch import SnapshotObject, fetch_snapshot, needs_restore
 from etcd_operator.restore.jobs.replay.target import add_target_options
@@ -130,6 +131,8 @@ def _volume_options(command: argparse.ArgumentParser) -> None:
 
 def _auth_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--reset-auth", default="", metavar="JSON", help="the access to revoke in the restored data")
+    text = "the password to give root, if --reset-auth names its Secret"
+    command.add_argument("--root-password", default=ROOT_PASSWORD_FILE, type=Path, metavar="FILE", help=text)
 
 
 def _pod_options(command: argparse.ArgumentParser) -> None:
@@ -193,13 +196,24 @@ def _put_in_place(volume: MemberDataDir, options: argparse.Namespace) -> Restore
 
         join(volume)
     if options.reset_auth and volume.real.exists() and volume.database.exists():
-        from etcd_operator.restore.jobs.auth import reset_auth
-
-        with translate_volume_errors(volume.folder):
-            reset_auth(volume.database, msgspec.json.decode(options.reset_auth, type=AuthReset))
+        _reset_auth(volume, options)
     volume.swap()
     volume.end()
     return RestoreResult()
+
+
+def _reset_auth(volume: MemberDataDir, options: argparse.Namespace) -> None:
+    from etcd_operator.restore.jobs.auth import hash_root_password, reset_auth
+
+    reset = msgspec.json.decode(options.reset_auth, type=AuthReset)
+    root_hash = b""
+    if (source := reset.root_password) is not None:
+        password = options.root_password.read_bytes() if options.root_password.exists() else b""
+        if not password:
+            raise Failure("PasswordMissing", f"Secret {source.name} has no key {source.key} for root; add it")
+        root_hash = hash_root_password(password, options.id)
+    with translate_volume_errors(volume.folder):
+        reset_auth(volume.database, reset, root_hash)
 
 
 def _notify(options: argparse.Namespace) -> RestoreResult:

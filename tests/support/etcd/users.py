@@ -202,8 +202,8 @@ class Database:
     async def root(self):
         return self.client((await self.kube.secret("db-client-tls")).data | {"host": b"localhost"})
 
-    async def snapshot(self):
-        root = await self.root()
+    async def snapshot(self, root=None):
+        root = root or await self.root()
         return b"".join(part.blob for part in root.call(rpc.MaintenanceStub, "Snapshot", rpc.SnapshotRequest()))
 
     async def restore(self, snapshot):
@@ -212,7 +212,10 @@ class Database:
         for step in invalidate_passwords(observed, ""):
             self.world.remember(CONFIG_MAP, await self.kube.client.apply(step.action.object, OPERATOR.name))
         self.process.stop()
-        self._replace_data(snapshot, msgspec.json.encode(auth_reset(observed)).decode())
+        reset = auth_reset(observed)
+        if reset and (source := reset.root_password):
+            (self.folder / "root-password").write_bytes((await self.kube.secret(source.name)).data[source.key])
+        self._replace_data(snapshot, msgspec.json.encode(reset).decode())
         self.process.start()
 
     def _replace_data(self, snapshot, reset):
@@ -224,7 +227,13 @@ class Database:
         command = [program(self._release, "etcdutl"), "snapshot", "restore", volume.snapshot, *self._peer_flags()]
         subprocess.run([*command, f"--data-dir={volume.restored}"], check=True, capture_output=True)
         options = restore.parser().parse_args(
-            ["swap", f"--folder={self.folder}", f"--id={id_}", f"--reset-auth={reset}"]
+            [
+                "swap",
+                f"--folder={self.folder}",
+                f"--id={id_}",
+                f"--reset-auth={reset}",
+                f"--root-password={self.folder}/root-password",
+            ]
         )
         options.do(options)
 

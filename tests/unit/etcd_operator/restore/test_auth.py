@@ -1,19 +1,30 @@
 """What a restore or rebuild does about the users in its data."""
 
 import msgspec
+import pytest
 from msgspec.structs import replace
 
+from common.sdk import Destination
+from common.sdk.resources import PasswordSource
 from etcd_operator.analyze import analyze
 from etcd_operator.auth.observation import AuthObservation, LiveAuth, ManagedAuth, decode_managed_auth
 from etcd_operator.quorum_loss.rules import recover_quorum
+from etcd_operator.restore import refresh
 from etcd_operator.restore.auth import auth_reset
-from etcd_operator.restore.auth_reset import AuthReset
+from etcd_operator.restore.auth_reset import ROOT_PASSWORD_FILE, AuthReset
+from etcd_operator.restore.observation import REFRESH_FIELD, RestoreRequest, RestoreSource
 from etcd_operator.restore.stages import restore
 from tests.unit.etcd_operator.auth.test_rules import with_auth
 from tests.unit.etcd_operator.quorum_loss.test_rules import rebuilding
 from tests.unit.etcd_operator.restore.test_stages import applied, under_way, written_by
 
 APP = {"users": [{"name": "app"}]}
+LOGIN = PasswordSource(name="admin", key="root")
+
+
+def logging_in(**observed):
+    auth = APP | {"rootPasswordSecret": msgspec.to_builtins(LOGIN), "passwordLogin": True}
+    return with_auth(auth, AuthObservation(login=LOGIN, **observed), tls={"mode": "Off"})
 
 
 def test_reset_is_recorded_when_the_members_start():
@@ -31,8 +42,29 @@ def test_recorded_reset_reaches_the_pods_as_it_is():
 
 
 def test_declared_users_stay_if_the_operator_may_be_unable_to_recreate_them():
-    logs_in = with_auth(APP | {"rootPasswordSecret": {"name": "root"}, "passwordLogin": True}, tls={"mode": "Off"})
-    assert auth_reset(logs_in) == AuthReset(keep=("app", "root"))
+    assert auth_reset(logging_in(unreadable_passwords=frozenset({"root"}))) == AuthReset(keep=("app", "root"))
+
+
+@pytest.mark.parametrize("staged", [False, True])
+def test_the_pods_get_the_password_with_which_the_operator_logs_in(staged):
+    reset = auth_reset(logging_in())
+    assert reset == AuthReset(enable=True, root_password=LOGIN)
+    observed = under_way(logging_in(), "Restoring", auth=reset, staged=staged)
+    pod = applied(observed, "StatefulSet")["spec"]["template"]["spec"]
+    (mount,) = (one for one in pod["initContainers"][-1]["volumeMounts"] if one["name"] != "data")
+    (secret,) = (one["secret"] for one in pod["volumes"] if one["name"] == mount["name"])
+    (item,) = secret["items"]
+    assert (secret["secretName"], item["key"]) == (LOGIN.name, LOGIN.key)
+    assert f"{mount['mountPath']}/{item['path']}" == ROOT_PASSWORD_FILE
+
+
+def test_a_refresh_says_that_it_lacks_the_root_password_and_does_not_start():
+    observed = logging_in(unreadable_passwords=frozenset({"root"}))
+    source = RestoreSource(destination=Destination(bucket="backups"))
+    request = RestoreRequest(id="1", asked_by=REFRESH_FIELD, source=source)
+    assert "rootPasswordSecret" in refresh._obstacle(observed, request)
+    assert "rootPasswordSecret" in refresh._problem(observed, request)
+    assert not refresh._problem(logging_in(), request)
 
 
 def test_missing_secret_keeps_no_password_of_the_snapshot():

@@ -7,7 +7,7 @@ import pytest
 
 from etcd_operator.backup.jobs.snapshot_file import DIGEST_BYTES, BoltReader
 from etcd_operator.restore.auth_reset import AuthReset
-from etcd_operator.restore.jobs.auth import reset_auth
+from etcd_operator.restore.jobs.auth import hash_root_password, reset_auth
 from etcd_operator.restore.jobs.fetch import empty_snapshot
 
 RESET = AuthReset(enable=True)
@@ -41,3 +41,11 @@ def test_repeated_reset_equals_a_single_one(tmp_path, monkeypatch, syncs):
         reset_auth(repeated, RESET)
     reset_auth(repeated, RESET)
     assert contents(repeated) == contents(once)
+
+
+def test_all_members_of_a_restore_get_the_same_root_password(tmp_path):
+    first, second = database(tmp_path / "first"), database(tmp_path / "second")
+    for file in (first, second, second):
+        reset_auth(file, RESET, hash_root_password(b"secret", "restore"))
+    assert contents(first) == contents(second)
+    assert hash_root_password(b"secret", "restore") in contents(first)[b"authUsers"][b"root"]

@@ -45,5 +45,6 @@ APPLICATION = Application(
         ("prometheusclass", "class"),
     ),
     snapshots_have_schedules=True,
+    refresh_only_adds=True,
     position=3,
 )

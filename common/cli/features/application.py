@@ -55,6 +55,8 @@ class Application:
     """The field of the snapshot, restore and rehearsal resources that names the cluster."""
     snapshots_have_schedules: bool = False
     """Whether the schedules are snapshot resources, and not part of a cluster's spec."""
+    refresh_only_adds: bool = False
+    """Whether a clone keeps its own data in a refresh."""
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
     rehearsal: ClusterKind | None = None

@@ -100,7 +100,7 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
     forecast = await with_location_effects(forecast.with_notes_of(root_key), edit)
-    forecast = with_refresh_effects(forecast, edit)
+    forecast = with_refresh_effects(forecast, edit, only_adds=application.refresh_only_adds)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.

@@ -10,13 +10,16 @@ from common.features.backups.recovery.restore_from import read_request, restore_
 from common.features.backups.recovery.search import REFRESHED
 
 
-def with_refresh_effects(forecast: Forecast, edit: Edit) -> Forecast:
-    """Add a note while there is a schedule, and a data loss for the edit that gives one to a running clone."""
+def with_refresh_effects(forecast: Forecast, edit: Edit, *, only_adds: bool) -> Forecast:
+    """Add a note while there is a schedule, and a data loss for the edit that starts to replace a clone's data."""
     resource = edit.after.resource(edit.key)
     after = _request(edit, edit.after)
     is_unused = any((one.type, one.reason) == (REFRESHED, "RequestNotUsed") for one in edit.plan.conditions)
     if resource is None or after is None or not after.schedule or is_unused:
         return forecast
+    if only_adds:
+        note = f"On the schedule {after.schedule}, it gets the newer data of {after.clone}, and keeps its own."
+        return replace(forecast, messages=(*forecast.messages, note))
     effect = f"On the schedule {after.schedule}, its data is replaced with that of {after.clone}"
     effect += ", which discards all writes to this cluster"
     before = _request(edit, edit.before)

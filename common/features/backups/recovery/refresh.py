@@ -37,7 +37,7 @@ def plan_refresh(
         return Plan()
     due = _due_time(search, ancestry)
     if due is None:
-        message = f"The data is not replaced, because this cluster did not start as a clone of {request.clone}"
+        message = f"The data is not refreshed, because this cluster did not start as a clone of {request.clone}"
         return Plan(_discard(refresh), conditions=(Condition(REFRESHED, "False", "RequestNotUsed", message),))
     if search.now < due:
         return Plan(_discard(refresh), conditions=(_until_due(refresh, due),), requeue_after=due - search.now)
@@ -85,7 +85,7 @@ def _due_time(search: BackupSearch, ancestry: Ancestry | None) -> float | None:
 def _until_due(refresh: BackupSearch, due: float) -> Condition:
     if refresh.named.problem:
         return refresh_failed(waiting_condition(refresh).message)
-    message = f"The data is next replaced with that of {refresh.request.clone} at {timestamp(due)}"
+    message = f"The next refresh from {refresh.request.clone} is at {timestamp(due)}"
     return Condition(REFRESHED, "True", "AsScheduled", message)
 
 

@@ -237,9 +237,9 @@
       See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
     StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that.
-    AsScheduled: The clone is up to date with its schedule. The message says when its data is next replaced.
-    Refreshing: The data of the clone is being replaced with the newest backup of its source.
-    RefreshFailed: The clone cannot get the data of its source, and keeps serving its own. | Correct the cause in the message.
+    AsScheduled: The clone is up to date with its schedule. The message says when it is next refreshed.
+    Refreshing: The clone is getting the data in the newest backup of its source.
+    RefreshFailed: The clone cannot get the data of its source. | Correct the cause in the message.
       The operator retries by itself.
     RequestNotUsed: A running cluster got a source, a predecessor or an empty start in `restoreFrom`, which a loss would
       carry out instead of a recovery. A schedule does not refresh such a cluster. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.

@@ -108,6 +108,7 @@ lazy from common.features.backups.schedules.operations import reported_obstacle 
 lazy from common.features.backups.schedules.operations import run_operation as run_operation
 lazy from common.features.backups.schedules.operations import snapshot_operations as snapshot_operations
 lazy from common.features.backups.schedules.operations import waiting_reason as waiting_reason
+lazy from common.features.backups.schedules.problems import retention_warning as retention_warning
 lazy from common.features.backups.schedules.rules import INVALID_SCHEDULE as INVALID_SCHEDULE
 lazy from common.features.backups.schedules.rules import SCHEDULE_SUSPENDED as SCHEDULE_SUSPENDED
 lazy from common.features.backups.schedules.rules import SNAPSHOT_RETRY_SECONDS as SNAPSHOT_RETRY_SECONDS
@@ -119,7 +120,6 @@ lazy from common.features.backups.schedules.rules import drill_condition as dril
 lazy from common.features.backups.schedules.rules import drill_status as drill_status
 lazy from common.features.backups.schedules.rules import malformed_schedule as malformed_schedule
 lazy from common.features.backups.schedules.rules import require_snapshot as require_snapshot
-lazy from common.features.backups.schedules.rules import retention_warning as retention_warning
 lazy from common.features.backups.schedules.rules import schedule_finding as schedule_finding
 lazy from common.features.backups.schedules.rules import snapshot_condition as snapshot_condition
 lazy from common.features.backups.schedules.rules import snapshot_events as snapshot_events

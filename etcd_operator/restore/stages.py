@@ -60,7 +60,7 @@ from etcd_operator.restore.recovery import (
     RecoveryState,
     describe_selection,
 )
-from etcd_operator.restore.report import describe_recovery, with_loss_event
+from etcd_operator.restore.report import STUCK_REFRESH_ADVICE, describe_recovery, with_loss_event
 from etcd_operator.restore.result import SelectedSnapshot
 from etcd_operator.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
 from etcd_operator.restore.selection import select
@@ -270,6 +270,8 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         is_first_start = active.asked_by == RESTORE_FROM_FIELD and not active.served_since
         if observed.pod_problems and is_first_start and not is_rehearsal_copy(observed.meta):
             message += f". {_STUCK_START_ADVICE}"
+        elif observed.pod_problems and active.asked_by == REFRESH_FIELD:
+            message += f". {STUCK_REFRESH_ADVICE}"
         return wait("Restoring", message)
     unresponsive = [m.pod for m in observed.members if not m.alive]
     may_wait = observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS

@@ -51,7 +51,7 @@ INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", 
 
 COMPILED_APPLICATION_TESTS = (
     *_files("integration/etcd", "auth_ownership certificates learner_probe membership one_way_partition"),
-    *_files("integration/etcd", "rehearsal_data users"),
+    *_files("integration/etcd", "cloned_users rehearsal_data users"),
     *_files("integration/prom", "alert_scenarios alertmanager_delivery alertmanager_pods alerts amtool each_field"),
     *_files("integration/prom", "handwritten pods_start promql promtool reloads replica_choice snapshot_formats"),
     *_files("integration/prom", "route_matching snapshot_logs snapshot_program template_files undelivered verdicts"),

@@ -449,7 +449,7 @@
 - name: The plan passes a move without the consent of its source
   edits:
   - file: common/cli/preview/renames.py
-    before: 'if source.has_class_backups and not has_consent:'
+    before: 'if not _may_read(old, new, source):'
     after: 'if False:'
   caught_by: tests/conformance/test_renamed_manifests.py::test_a_move_out_of_the_folder_of_a_class_needs_the_consent_that_is_applied[etcd]
 
@@ -459,3 +459,45 @@
     before: 'if not source.recovery_point:'
     after: 'if False:'
   caught_by: tests/conformance/test_renamed_manifests.py::test_a_predecessor_without_a_backup_is_still_data_loss[etcd]
+
+- name: The plan calls the refresh of a Prometheus a data loss
+  edits:
+  - file: common/cli/preview/refresh.py
+    before: 'if only_adds:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_refresh.py::test_the_plan_calls_a_new_schedule_a_data_loss_unless_a_refresh_only_adds[prom]
+
+- name: A Secret that is removed with its schedule is only a note
+  edits:
+  - file: common/cli/preview/deletion.py
+    before: left = change.left_schedules(cluster, world)
+    after: left = []
+  caught_by: tests/conformance/test_removed_manifests.py::test_the_secret_of_a_location_that_the_same_change_leaves_is_data_loss[etcd]
+
+- name: A move that deletes its Namespace is data loss
+  edits:
+  - file: common/cli/preview/renames.py
+    before: (NAMESPACE.kind, "", old.namespace)
+    after: named
+  caught_by: tests/conformance/test_renamed_manifests.py::test_a_move_may_delete_the_namespace_but_not_the_other_clusters_in_it[etcd]
+
+- name: A failed check of the storage raises no alert
+  edits:
+  - file: common/features/backups/schedules/rules.py
+    before: ' or check_finding(snapshots, s)'
+    after: ''
+  caught_by: tests/conformance/test_storage_checks.py::test_revoked_credentials_and_deleted_backups_end_the_green_verdict[Etcd]
+
+- name: A clone that is down reports a refresh in progress
+  edits:
+  - file: etcd_operator/restore/refresh.py
+    before: 'if active.stage == "Restoring" and has_failed and not observed.has_quorum:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_refresh.py::test_members_that_download_after_they_have_stopped_name_a_remedy_that_works[withdrawal-emptyDir-etcd]
+
+- name: A clone without TLS keeps the root password of its source
+  edits:
+  - file: etcd_operator/restore/auth.py
+    before: replace(reset, enable=True, root_password=observed.auth.login)
+    after: replace(reset, keep=(ROOT,))
+  caught_by: tests/unit/etcd_operator/restore/test_auth.py::test_the_pods_get_the_password_with_which_the_operator_logs_in[False]

@@ -352,4 +352,4 @@
   - file: es_operator/repositories/observe.py
     before: observed.s3_secrets | _source_key_versions(observed, world)
     after: observed.s3_secrets
-  caught_by: tests/conformance/recoverable/test_refresh_es_prom.py::test_a_withdrawal_keeps_the_data_and_a_new_consent_resumes_the_refreshes[es]
+  caught_by: tests/conformance/recoverable/test_refresh.py::test_a_withdrawal_keeps_the_data_and_a_new_consent_resumes_the_refreshes[es]

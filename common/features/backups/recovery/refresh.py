@@ -36,11 +36,11 @@ def plan_refresh(
     if refresh is None:
         return Plan()
     due = _due_time(search, ancestry)
-    if due is None:
-        message = f"The data is not replaced, because this cluster did not start as a clone of {request.clone}"
+    if due is None or ancestry is None:
+        message = f"The data is not refreshed, because this cluster did not start as a clone of {request.clone}"
         return Plan(_discard(refresh), conditions=(Condition(REFRESHED, "False", "RequestNotUsed", message),))
     if search.now < due:
-        return Plan(_discard(refresh), conditions=(_until_due(refresh, due),), requeue_after=due - search.now)
+        return Plan(_discard(refresh), conditions=(_until_due(refresh, ancestry, due),), requeue_after=due - search.now)
     plan = _attempt(refresh, application, due, replace_data)
     reported = refresh.reported
     if reported is None or reported.reason != REFRESH_FAILED or _has_failed(plan):
@@ -82,10 +82,12 @@ def _due_time(search: BackupSearch, ancestry: Ancestry | None) -> float | None:
     return next_run(request.schedule, request.time_zone, epoch(ancestry.time))
 
 
-def _until_due(refresh: BackupSearch, due: float) -> Condition:
+def _until_due(refresh: BackupSearch, ancestry: Ancestry, due: float) -> Condition:
     if refresh.named.problem:
         return refresh_failed(waiting_condition(refresh).message)
-    message = f"The data is next replaced with that of {refresh.request.clone} at {timestamp(due)}"
+    message = f"The next refresh from {refresh.request.clone} is at {timestamp(due)}"
+    if ancestry.forks and ancestry.forks[0].until:
+        message += f". The data comes from a backup of {ancestry.forks[0].until}"
     return Condition(REFRESHED, "True", "AsScheduled", message)
 
 

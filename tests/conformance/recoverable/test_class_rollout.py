@@ -36,7 +36,7 @@ def rollout_of(life):
 def test_a_cluster_that_is_ahead_of_the_stable_revision_gets_its_newest_data(life):
     change_bucket(life, soak="30d")
     assert rollout_of(life)["stableRevision"] != rollout_of(life)["revision"]
-    life._lose(life.recovery_point(), everything=False)
+    life.lose(life.recovery_point(), everything=False)
 
 
 def test_a_cluster_that_was_left_behind_gets_its_data(life):
@@ -45,4 +45,4 @@ def test_a_cluster_that_was_left_behind_gets_its_data(life):
     assert condition_of(life.adapter.user.cluster, "ClassApplied")["reason"] == "DestinationDiffers"
     life.is_writing = False
     life.wait(200)
-    life._lose(life.kubernetes.now, everything=False)
+    life.lose(life.kubernetes.now, everything=False)

@@ -325,6 +325,7 @@ def test_without_a_leader_only_the_refreshed_member_serves_until_the_others_have
         assert [pod.name for pod in life.kubernetes.endpoints("db")] == ["db-0"]
 
 
+@of(*APPLICATIONS)
 def test_a_source_that_is_gone_ends_the_refreshes_with_a_warning(life):
     source = Source(life)
     staging = Staging(life, SOURCE, source.values)

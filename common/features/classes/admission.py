@@ -70,6 +70,11 @@ def stable_destination(cluster_class: CustomResource[ClassSpec]) -> ClassDestina
     return msgspec.convert(stored["destination"], ClassDestination) if stored else None
 
 
+def stored_former_destinations(cluster_class: CustomResource[ClassSpec]) -> list[ClassDestination]:
+    """Return the destinations that the status remembers of earlier stable revisions."""
+    return msgspec.convert(cluster_class.status.get("formerDestinations", []), list[ClassDestination])
+
+
 def former_destinations(cluster_class: CustomResource[ClassSpec], rollout: RolloutStatus) -> list[JsonDict]:
     """Return the list for the status, the latest first. A cluster that was paused or skipped stays behind."""
     former: list[JsonDict] = cluster_class.status.get("formerDestinations", [])

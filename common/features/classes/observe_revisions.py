@@ -12,7 +12,7 @@ from common.control.operator import World
 from common.features.backups.api import Destination
 from common.features.backups.one_time.restore import without_nulls
 from common.features.backups.recovery.restore_from import read_request, restore_fields
-from common.features.classes.admission import stable_destination
+from common.features.classes.admission import stable_destination, stored_former_destinations
 from common.features.classes.backups.api import ClassDestination, location_of
 from common.features.classes.backups.grant import Grant, RecordedBackups
 from common.features.classes.backups.platform_secrets import SECRET_MISSING, PlatformSecrets
@@ -35,21 +35,19 @@ async def with_other_revisions(
     backups = msgspec.convert(record.backups, RecordedBackups)
     grant = Grant.of(backups, cluster)
 
-    async def holds_backups(place: ClassDestination) -> bool | None:
+    async def holds(place: ClassDestination) -> bool | None:
         key = f"backups of {cluster.metadata.uid} in {json_digest([place, grant.generation])}"
-        read = partial(_holds_backups, grant, place, cluster, world, lookup)
+        read = partial(holds_backups, grant, place, cluster, world, lookup)
         return await lookup.derived(cluster.kind.resource, grant.namespace, key, read)
 
     current = cluster_class.spec.backups and cluster_class.spec.backups.destination
     recent = _others(grant, stable_destination(cluster_class), current)
-    former = _others(
-        grant, *msgspec.convert(cluster_class.status.get("formerDestinations", []), list[ClassDestination])
-    )
+    former = _others(grant, *stored_former_destinations(cluster_class))
     # A destination that halts a rollout, or that the class has left, must not keep every new cluster from starting.
     waits = not is_halted(stored_rollout(cluster_class).clusters)
-    places = [one for one in recent if (found := await holds_backups(one)) or (found is None and waits)]
-    if former and not places and not await holds_backups(backups.destination):
-        places = [one for one in former if await holds_backups(one)]
+    places = [one for one in recent if (found := await holds(one)) or (found is None and waits)]
+    if former and not places and not await holds(backups.destination):
+        places = [one for one in former if await holds(one)]
     searched = [without_nulls(to_unstructured(_readable(grant, place))) for place in places]
     if searched == record.searched:
         return record
@@ -67,7 +65,7 @@ def _readable(grant: Grant, place: ClassDestination) -> Destination:
     return replace(grant.destination(place), client_encryption=keys)
 
 
-async def _holds_backups(
+async def holds_backups(
     grant: Grant, place: ClassDestination, cluster: CustomResource, world: World, lookup: Lookup
 ) -> bool | None:
     """Whether it has anything of the cluster, or of the neighbor that it starts from; None if that is not known."""

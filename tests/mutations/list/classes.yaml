@@ -214,3 +214,17 @@
     before: 'if team.generation > grant.generation:'
     after: 'if False:'
   caught_by: tests/conformance/recoverable/test_retirement.py::test_the_next_team_keeps_its_folder_without_the_entry_and_in_another_bucket
+
+- name: A cluster that is lost during a rollout searches only the stable destination
+  edits:
+  - file: common/features/classes/observe_revisions.py
+    before: "recent = _others(grant, stable_destination(cluster_class), current)"
+    after: "recent = []"
+  caught_by: tests/conformance/recoverable/test_class_rollout.py::test_a_cluster_that_is_ahead_of_the_stable_revision_gets_its_newest_data[sdk]
+
+- name: A cluster that was left behind by a rollout starts empty
+  edits:
+  - file: common/features/classes/observe_revisions.py
+    before: "if former and not places and"
+    after: "if False and"
+  caught_by: tests/conformance/recoverable/test_class_rollout.py::test_a_cluster_that_was_left_behind_gets_its_data[sdk]

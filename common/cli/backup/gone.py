@@ -77,12 +77,12 @@ def row(history: Gone, now: float) -> tuple[str, ...]:
     if history.expiry_time:
         left = epoch(history.expiry_time) - now
         expires = f"in {units.format_duration(left)}" if left > 0 else "due"
-    size = units.format_size(history.size_bytes)
+    size = units.format_size(history.size_bytes) if history.newest_time else "unknown"
     return (
         history.namespace,
         history.name,
         f"over {size}" if history.is_larger else size,
-        f"{units.format_duration(now - epoch(history.newest_time))} ago",
+        f"{units.format_duration(now - epoch(history.newest_time))} ago" if history.newest_time else "unknown",
         history.retired_time or "no",
         expires,
         history.url,

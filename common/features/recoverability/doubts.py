@@ -29,7 +29,7 @@ _CONSEQUENCES = {
     (CLASS_APPLIED, "False"): "A recovered cluster would not get its class",
     (BACKUP_ACCESS, "False"): "A recovered cluster may not get its credentials or keys",
     (RESTORE_FROM_PENDING, "True"): "A new cluster would follow restoreFrom, and not recover these backups",
-    (RETIRED, "True"): "A new cluster would not get these backups, because they are retired",
+    (RETIRED, "True"): "These backups are retired, so a recovery after a loss would not get them",
     ("Superseded", "True"): "A recovery would wait, because a standby has replaced the cluster",
 }
 _CONSEQUENCES_BY_REASON = {

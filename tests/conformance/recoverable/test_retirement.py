@@ -351,7 +351,7 @@ def with_sts(life, monkeypatch):
 
 def lose_namespace(life):
     life.expect("It does not turn green", life.recovery_point)
-    life._lose(life.recovery_point(), everything=False)
+    life.lose(life.recovery_point(), everything=False)
 
 
 @every_application

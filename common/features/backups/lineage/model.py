@@ -90,6 +90,8 @@ class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=Tr
     ancestry: Ancestry = Ancestry()
     former_uids: tuple[str, ...] = ()
     """The UIDs that it had before its resource was recreated."""
+    recreated: Time = ""
+    """When it first wrote to the prefix with this UID, if the former UID owned that."""
     ignored_promotion: str = ""
     """The time of a promotion despite which the user keeps this cluster in use."""
     previous_owner: str = ""

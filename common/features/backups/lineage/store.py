@@ -68,12 +68,15 @@ def claim_prefix(
     if claim is Claim.SUCCESSOR:
         records.append(Branch(owner=owner, previous_owner=found.uid))
     former_uids = {former.partition("/")[0] for former in former_owners}
-    if claim in (Claim.OWNER, Claim.RECREATED):
-        former_uids.add(found.uid)
+    claimed = timestamp(time.time() if now is None else now)
+    is_recreated = claim in (Claim.OWNER, Claim.RECREATED) and found.uid not in (owner.uid, "")
+    # A marker that cannot be updated shows the former UID to every run.
+    if is_recreated and not any(one.recreated and one.owner.uid == owner.uid for one in read_branches(bucket, prefix)):
+        records.append(Branch(owner=owner, former_uids=(found.uid,), recreated=claimed))
     records += (Branch(owner=owner, former_uids=(uid,)) for uid in sorted(former_uids - {owner.uid, ""}))
     for record in records:
         record_branch(bucket, prefix, record)
-    marker = next_marker(found, owner, claim, timestamp(time.time() if now is None else now))
+    marker = next_marker(found, owner, claim, claimed)
     if bucket.lacks_encryption(key):
         bucket.write(key, msgspec.json.encode(marker))
     elif marker != found:

@@ -43,7 +43,7 @@ from common.features.backups.programs.neighbors import find_neighbors
 from common.features.backups.recovery.search import NewestBackup
 from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.records import in_effect
-from common.features.backups.retirement.selection import without_retired
+from common.features.backups.retirement.selection import of_predecessor, without_retired
 from common.features.backups.retirement.store import read_retirements
 from common.storage.backends import open_storage
 from common.storage.failure import OBJECT_ARCHIVED, PERMANENT_REASONS, Failure, Unavailable
@@ -138,7 +138,10 @@ def _inventory(bucket: Storage, prefix: str, listing: Listing) -> Inventory:
 
 def _report_newest(bucket: Storage, options: argparse.Namespace, inventory: Inventory) -> NewestBackup:
     retirements = in_effect(read_retirements(bucket, options.prefix))
-    inventory = without_retired(inventory, retirements, options.owner_uid)
+    if options.predecessor:
+        inventory = of_predecessor(inventory, retirements)
+    else:
+        inventory = without_retired(inventory, retirements, options.owner_uid)
     newest = search_result(inventory, options.prefix, options.owner_uid, options.running_since)
     is_vacant = inventory.has_retired and all(backup.owner_uid == options.owner_uid for backup in inventory.backups)
     if successor := options.take_over or (options.succeed_retired if is_vacant else ""):
@@ -204,6 +207,7 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
     command.add_argument(
         "--succeed-retired", default="", metavar="NAMESPACE/NAME", help="the same, if all its backups are retired"
     )
+    command.add_argument("--predecessor", action="store_true", help="with --newest, its last owner may be retired")
     add_termination_log_option(command)
     return command
 

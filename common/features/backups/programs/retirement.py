@@ -12,6 +12,7 @@ from common.features.backups.formats.report import EXPIRE_RETIRED_ACTION, RETIRE
 from common.features.backups.formats.result import BaseResult, shorten
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import Inventory
+from common.features.backups.lineage.store import OWNER_MARKER, read_owner
 from common.features.backups.programs.entrypoint import MAX_MESSAGE_LENGTH
 from common.features.backups.programs.pruning import PruneFormat, SurveyedDestination
 from common.features.backups.pruning.rules import PruneRequest, Usage, plan_pruning
@@ -30,15 +31,26 @@ def add_retirement_options(command: argparse.ArgumentParser) -> None:
     add = command.add_argument
     decode = msgspec.json.Decoder(Retirement).decode
     add("--retirement", type=decode, metavar="JSON", help="what to record or to expire; without it, retire withdraws")
+    add("--retired-cluster", default="", metavar="NAMESPACE/NAME", help="record nothing in the prefix of another")
     add("--whole-prefix", action="store_true", help="the retirement is that of the namespace, and names all clusters")
 
 
 def record_retirement(storage: Storage, options: argparse.Namespace) -> BaseResult:
     """Store what the annotation of a cluster declares, and withdraw what it has declared before. Raises Failure."""
     stored = read_retirements(storage, options.prefix)
-    for record in changed_records(stored, filter(None, [options.retirement]), "", options.owner_uid):
+    is_taken = _has_other_owner(storage, options.prefix, options.retired_cluster)
+    declared = [] if is_taken or options.retirement is None else [options.retirement]
+    for record in changed_records(stored, declared, "", options.owner_uid):
         write_retirement(storage, options.prefix, record)
     return BaseResult()
+
+
+def _has_other_owner(storage: Storage, prefix: str, cluster: str) -> bool:
+    """A record names all that existed at its time, so it would also retire a cluster that has taken the prefix over."""
+    folders = (f"{prefix}/".lstrip("/"), *(storage.folders(f"{prefix}/") if prefix else ()))
+    keys = (key for folder in folders if storage.size(key := folder + OWNER_MARKER) is not None)
+    owners = {str(owner) for key in keys if (owner := read_owner(storage, key)).name}
+    return bool(owners) and cluster not in owners
 
 
 def expire_retired(

@@ -14,6 +14,7 @@ from common.control.reporting.one_shot import is_tool_managed, started_restores
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
+from common.features.backups.locations.records import locations_of, schedule_of
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.features.backups.recovery.named_cluster import observe_named_cluster
 from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
@@ -27,7 +28,7 @@ from common.features.backups.recovery.search import (
     NewestBackup,
     SearchJob,
 )
-from common.features.backups.retirement.observe import observe_retirement
+from common.features.backups.retirement.observe import has_retirement, observe_retirement
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
@@ -74,6 +75,7 @@ def observe_search(
     for_refresh = _by_job((replace(one, occasion="refresh") for one in theirs if request.schedule), meta)
     by_job = _by_job((*own, *for_start.values()), meta)
     seed = _seed_location(fields, request, own)
+    former = () if pod is None else tuple(_former_locations(key, resource, own, pod))
     readers = by_job | for_refresh | _by_job(() if seed is None else (seed,), meta)
     jobs = {
         job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world)
@@ -94,7 +96,8 @@ def observe_search(
         seed=seed,
         named=named,
         reported=_reported(resource),
-        retirement=observe_retirement(key, resource, world, (at.pod_labels for at in by_job.values())),
+        retirement=observe_retirement(key, resource, world, by_job.values(), former),
+        former=former,
         restores=started_restores(meta, world),
         recent=young and not world.offline,
         has_class=resource.class_record is not None and not world.offline,
@@ -122,6 +125,20 @@ def _by_job(locations: Iterable[Location], meta: ObjectMeta) -> dict[str, Locati
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
     return by_job
+
+
+def _former_locations(
+    key: Key, cluster: CustomResource, own: Iterable[Location], pod: Callable[[], CopyPod]
+) -> Iterator[Location]:
+    """Yield the places that have backups of a cluster with a retirement, although no schedule names them."""
+    if not has_retirement(cluster):
+        return
+    known = {at.destination.address(at.prefix) for at in own}
+    stored = (one for one in locations_of(cluster) if one.newest_time or one.state != "Current")
+    for at in schedule_locations(key, map(schedule_of, stored), pod()):
+        if (address := at.destination.address(at.prefix)) not in known:
+            known.add(address)
+            yield at
 
 
 def _is_granted(location: Location, cluster: Key, world: World) -> bool:

@@ -23,6 +23,7 @@ from common.features.backups.recovery.search import (
     IGNORED_METRIC,
     LEFT_OUT,
     NO_BACKUPS,
+    NOT_STARTED_EMPTY,
     PROMOTED,
     RETRY_SECONDS,
     SEARCH_FAILED,
@@ -45,7 +46,7 @@ from common.workload import names
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
 _AFTER_RETIREMENT = "The cluster started empty, because the earlier one with its name was retired"
-_HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster has restored or existing data")
+_HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", NOT_STARTED_EMPTY, "The cluster has restored or existing data")
 
 
 def await_search(search: BackupSearch) -> Plan:
@@ -205,7 +206,7 @@ def _unused_backups(search: BackupSearch, application: SearchDriver) -> Conditio
             message = f"The cluster follows the backup of its primary. {_left_out(search, unused)}"
             return Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, message)
         return Condition(
-            EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster follows the backup of its primary"
+            EARLIER_BACKUPS_IGNORED, "False", NOT_STARTED_EMPTY, "The cluster follows the backup of its primary"
         )
     if decision.sources:
         warning = _warning(search.key, search.found(decision.sources[0]), application)
@@ -390,6 +391,7 @@ def _search_job(name: str, at: Location, search: BackupSearch, application: Sear
     query = {
         "newest": True,
         "owner-uid": meta.uid,
+        "predecessor": at.is_named and bool(search.request.predecessor),
         "running-since": None if awaited or at.role == "followed" else meta.creation_timestamp,
         "take-over" if awaited else "succeed-retired": f"{key.namespace}/{key.name}" if takes_over else None,
     }

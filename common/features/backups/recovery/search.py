@@ -59,6 +59,7 @@ PROMOTED = "StandbyPromoted"
 LEFT_OUT = "BackupsLeftOut"
 BACKUPS_EXIST = "EarlierBackupsExist"
 STARTED_EMPTY = "StartedEmpty"
+NOT_STARTED_EMPTY = "NotStartedEmpty"
 NO_BACKUPS = "NoEarlierBackups"
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS = 300.0
@@ -202,6 +203,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     ancestry: Ancestry | None = None
     """Where the cluster got its data, if that is known."""
     retirement: ObservedRetirement = ObservedRetirement()
+    former: tuple[Location, ...] = ()
+    """For a retirement, the places that still have backups although no schedule names them."""
     restores: tuple[str, ...] = ()
     """The digests of the cluster's restore resources that have started."""
     ignored_request: bool = False

@@ -32,6 +32,8 @@ class ObservedRetirement(Struct, frozen=True, kw_only=True):
     reported: Condition | None = None
     class_secrets: frozenset[str] = frozenset()
     """The Secrets of the destinations that come from its class. Only there can backups expire without the cluster."""
+    without_secret: tuple[str, ...] = ()
+    """The URLs of the former locations that no Job can reach."""
 
 
 def class_secrets(record: ClassRecord | None) -> Iterator[str]:

@@ -1,6 +1,6 @@
 """Reads the state of a cluster's own retirement from the caches."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Sequence
 
 from common.control.annotations.values import parse_retirement
 from common.control.key import Key
@@ -8,8 +8,9 @@ from common.control.operator import World
 from common.control.plan import Condition
 from common.control.verdict import RETIRED
 from common.features.backups.formats.result import BaseResult, decode_result
+from common.features.backups.recovery.search import Location
 from common.features.backups.retirement.observation import APPLICATION, ObservedRetirement, RecordingJob, class_secrets
-from common.features.backups.schedules.observe import job_start_error, termination_result
+from common.features.backups.schedules.observe import find_missing_secrets, job_start_error, termination_result
 from common.keys import user_keys
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD
@@ -23,14 +24,21 @@ START_SECONDS = 120.0
 """After this time, a pod that is still pending is reported."""
 
 
+def has_retirement(resource: CustomResource) -> bool:
+    """Whether a cluster is retired, or was."""
+    return user_keys.RETIRED in resource.metadata.annotations or bool(resource.condition(RETIRED))
+
+
 def observe_retirement(
-    key: Key, resource: CustomResource, world: World, pod_labels: Iterable[Mapping[str, str]]
+    key: Key, resource: CustomResource, world: World, searched: Iterable[Location], former: Sequence[Location]
 ) -> ObservedRetirement:
-    """`pod_labels` are those of the Jobs in each of its locations."""
+    """Return the state of the record in the locations of the search, and in the former ones."""
+    if not has_retirement(resource):
+        return ObservedRetirement()
     text = resource.metadata.annotations.get(user_keys.RETIRED)
     stored = resource.condition(RETIRED)
-    if text is None and not stored:
-        return ObservedRetirement()
+    pod_labels = (at.pod_labels for at in (*searched, *former))
+    locked_out = [at for at in former if find_missing_secrets(key, world, at.destination.secret_names)]
     declared = None if text is None else parse_retirement(text)
     jobs = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
     own = (job for job in jobs if not has_previous_owner(job.metadata, resource.metadata))
@@ -41,6 +49,7 @@ def observe_retirement(
         jobs={job.metadata.name: _observe_job(job, pods, world.now) for job in own},
         reported=Condition(RETIRED, stored["status"], stored.get("reason", ""), "") if stored else None,
         class_secrets=frozenset(class_secrets(resource.class_record)),
+        without_secret=tuple(at.url for at in locked_out),
     )
 
 

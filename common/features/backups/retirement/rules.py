@@ -4,7 +4,7 @@ triad has no finalizers, so the record must be stored while the cluster exists. 
 show which destinations have it.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 import msgspec
 from msgspec.structs import replace
@@ -45,7 +45,8 @@ def report_retirement(search: BackupSearch, package: str, *, is_rejected: bool =
     elif obstacle is not None:
         return Plan(conditions=(obstacle,), requeue_after=RETRY_SECONDS)
     own = (at for at in search.locations.values() if at.role in ("schedule", "copy") and not at.is_named)
-    locations = {_job_name(search, at, declared): at for at in own}
+    former = (at for at in search.former if at.url not in observed.without_secret)
+    locations = {_job_name(search, at, declared): at for at in (*own, *former)}
     jobs = [observed.jobs.get(name) for name in locations]
     is_done = all(job is not None and job.ended and not job.problem for job in jobs)
     if is_done and observed.jobs.keys() <= locations.keys():
@@ -66,7 +67,7 @@ def _obstacle(search: BackupSearch, declared: Retirement) -> Condition | None:
     if created > declared.utc_time:
         message = (
             f"The cluster is not retired, because it was created at {created}, after the time in {_ANNOTATION}. "
-            "It does not have the data of a cluster that was retired then. To retire this one, set the current time"
+            "To retire this one, set the current time"
         )
         return Condition(RETIRED, "False", IGNORED, message)
     if epoch(declared.time) > search.now:
@@ -80,23 +81,37 @@ def _outcome(
 ) -> Condition:
     if declared is None:
         return Condition(RETIRED, "False", WITHDRAWN, ignored.message if ignored else "The retirement was withdrawn")
-    if not locations:
-        return Condition(RETIRED, "True", RECORDED, "The cluster has no schedule, so there is nothing to record")
-    urls = format_names([at.url for at in locations.values()])
-    message = f"The retirement is recorded in {urls}, and the cluster can be deleted. No new cluster gets its backups"
-    unmanaged = [
-        at.url for at in locations.values() if at.destination.secret_name not in search.retirement.class_secrets
-    ]
-    if declared.expire_after is None:
-        message += ", which do not expire"
-    elif unmanaged:
-        message += (
-            f". Those in {format_names(unmanaged)} will not expire, because only a class has credentials after the "
-            "deletion. Delete them with `triad backups prune`"
-        )
-    else:
-        message += f", which expire {declared.expire_after} after the deletion"
+    message = ". ".join(_effects(search, list(locations.values()), declared))
     return Condition(RETIRED, "True", RECORDED, message[:MAX_MESSAGE_LENGTH])
+
+
+def _effects(search: BackupSearch, locations: Sequence[Location], declared: Retirement) -> Iterator[str]:
+    """The first sentence repeats the declaration, because the edit of an annotation changes no generation."""
+    observed = search.retirement
+    period = declared.expire_after
+    terms = f"as of {declared.time}" + ("" if period is None else f" with expireAfter {period}")
+    if locations:
+        yield f"The retirement is recorded {terms} in {format_names([at.url for at in locations])}"
+        yield "The cluster can be deleted, and only one that names it as its predecessor gets the backups there"
+    else:
+        yield f"There is no destination in which to record the retirement {terms}"
+    if observed.without_secret:
+        yield (
+            f"It is not recorded in {format_names(observed.without_secret)}, whose Secret is missing, so a new "
+            "cluster with that destination would get those backups"
+        )
+    unmanaged = [at for at in locations if at.destination.secret_name not in observed.class_secrets]
+    if period is None:
+        yield "The backups do not expire"
+        return
+    if len(unmanaged) < len(locations):
+        yield f"Those in the destinations of its class expire {period} after the deletion"
+    if own := [at.url for at in unmanaged if at not in search.former]:
+        yield f"Those in {format_names(own)} will not expire, because only a class has credentials after the deletion"
+    if former := [at.url for at in unmanaged if at in search.former]:
+        yield f"Those in {format_names(former)} will not expire, unless a class still has that former destination"
+    if unmanaged:
+        yield "Delete them with `triad backups prune`"
 
 
 def _job_name(search: BackupSearch, at: Location, declared: Retirement | None) -> str:
@@ -115,6 +130,7 @@ def _steps(
             query = {
                 "action": RETIRE_ACTION,
                 "owner-uid": search.meta.uid,
+                "retired-cluster": f"{key.namespace}/{key.name}",
                 "retirement": declared and msgspec.json.encode(declared).decode(),
             }
             template = listing_template(at, package, key.namespace, search.image, query, DEADLINE_SECONDS, PROGRAM)

@@ -139,8 +139,8 @@ class Delivery:
         stored = await settle_cluster(folder, grant.name, self._decision, self._cluster.metadata, now)
         own = (one for one in in_effect(stored) if one.declared_by and self._cluster.metadata.uid in one.uids)
         if (record := next(filter(team.is_running, team.retirements), None)) is not None:
-            return _Verdict(source, retired=_retired(record, f"namespace {grant.namespace}"))
-        return _Verdict(source, retired=next((_retired(one, "the cluster") for one in own), ""))
+            return _Verdict(source, retired=_retired(record, grant.namespace))
+        return _Verdict(source, retired=next((_retired(one) for one in own), ""))
 
     async def _claimant(self) -> Claimant:
         return Claimant(
@@ -211,11 +211,17 @@ class Delivery:
         return SpecFinding(ROOT_KEY_REMOVED, message, error=False)
 
 
-def _retired(record: RetirementRecord, subject: str) -> str:
-    expiry = "do not expire" if record.expire_after is None else f"expire {record.expire_after} after the deletion"
+def _retired(record: RetirementRecord, namespace: str = "") -> str:
+    expiry = "do not expire" if record.expire_after is None else f"expire {record.expire_after} after its deletion"
+    effect = f"the cluster as of {record.time}. No new cluster gets its backups in the destinations of a class, which"
+    if namespace:
+        effect = (
+            f"namespace {namespace} as of {record.time}. Until it is deleted, a new cluster in it still recovers the "
+            "backups of its name. No later namespace gets them. All of them, also those of later clusters,"
+        )
     return (
-        f"{record.declared_by or 'A class'} has retired {subject} as of {record.time}. No new cluster gets its "
-        f"backups, which {expiry}. To take that back, remove the entry from the class before the deletion"
+        f"{record.declared_by or 'A class'} has retired {effect} {expiry}. To take that back before the deletion, "
+        "remove the entry. If that class is gone, another one of its kind must have this destination"
     )
 
 

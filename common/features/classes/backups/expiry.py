@@ -12,6 +12,7 @@ from typing import NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from common.control.errors.failures import failure_of
 from common.control.operator import World
 from common.features.backups.api import ClientEncryption
 from common.features.backups.formats.report import EXPIRE_RETIRED_ACTION, PROGRAM, LocationsResult
@@ -27,12 +28,12 @@ from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.keys import namespace_keys
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose
 from common.json_types import JsonDict
-from common.kube.errors import Conflict
-from common.kube.lookup import Lookup
+from common.kube.errors import Conflict, Forbidden
+from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.kind import CustomResource
-from common.storage.failure import STORAGE_ERROR, Failure
+from common.storage.failure import ACCESS_DENIED, STORAGE_ERROR, Failure
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference
@@ -70,6 +71,14 @@ class ExpiryJobs:
 
     async def run(self, expiry: Expiry) -> LocationsResult:
         """Return the result of a Job, which may have started before a restart. Raises Failure or ApiError."""
+        try:
+            return await self._run(expiry)
+        except (Forbidden, LookupForbidden) as error:
+            problem = f"The operator must be allowed to run a Job with Secrets in namespace {self._platform.namespace}"
+            remedy = "With watchNamespaces, add that one to the list"
+            raise Failure(ACCESS_DENIED, f"{problem}. {remedy}. {failure_of(error).message}") from error
+
+    async def _run(self, expiry: Expiry) -> LocationsResult:
         namespace = self._platform.namespace
         name = job_name(expiry.grant.application, f"expire-{json_digest(expiry)[:12]}")
         secrets = await self._secrets(name, expiry)

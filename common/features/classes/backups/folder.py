@@ -60,7 +60,7 @@ class NamespaceFolder:
     @property
     def url(self) -> str:
         """The URL of the cluster's prefix."""
-        return self.grant.destination(self.place).url(self._prefix or "")
+        return self.grant.url(self.place)
 
     @property
     def has_generations(self) -> bool:
@@ -100,6 +100,10 @@ class NamespaceFolder:
             times += [one.modified for start in starts for one in await records.objects(start, MAX_RECORDS)] or [0.0]
         return times
 
+    async def branches(self) -> list[Branch]:
+        """Return the records about the clusters that have used the prefix."""
+        return await _branches(await self._open(self._path), f"{self._prefix}/")
+
     async def owner(self) -> FolderOwner | None:
         """Return the recorded owner, which is the same for all generations."""
         records, key = await self._owner_record()
@@ -122,6 +126,11 @@ class NamespaceFolder:
         """Return the namespaces with which the cluster has last shared its backups."""
         records = await self._open(self._path)
         return decode_or_none(await records.read(self._readers_key) or b"", tuple[str, ...]) or ()
+
+    async def consent_time(self) -> float:
+        """Return when the `readers` were stored, or 0."""
+        records = await self._open(self._path)
+        return max((stored.modified for stored in await records.objects(self._readers_key, 1)), default=0.0)
 
     async def record_readers(self, readers: tuple[str, ...]) -> None:
         """Store the cluster's consent, which a successor in another namespace needs after its deletion."""

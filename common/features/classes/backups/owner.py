@@ -3,7 +3,7 @@
 Two Kubernetes clusters that apply the same class compute the same folder and the same key for a namespace's name.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -34,6 +34,8 @@ class Decision(Struct, frozen=True):
     owner: str | None
     """Empty if the field is not set, and None if the class is missing or invalid."""
     retired: tuple[ClassRetirement, ...] = ()
+    all_classes: tuple[Decision, ...] = ()
+    """What each class of its kind says, if that is known."""
 
     @classmethod
     def of(cls, cluster_class: CustomResource) -> Decision:
@@ -41,6 +43,18 @@ class Decision(Struct, frozen=True):
         name = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
         spec = cluster_class.spec
         return cls(name, None) if spec is None else cls(name, spec.backup_owner or "", tuple(spec.retired))
+
+    def among(self, classes: Iterable[CustomResource]) -> Decision:
+        """Add all classes of its kind."""
+        return replace(self, all_classes=tuple(map(Decision.of, classes)))
+
+    def of_other(self, class_name: str) -> Decision | None:
+        """Return what another class of its kind says, if that is known. One that is gone retires nothing."""
+        is_of_kind = class_name.partition(" ")[0] == self.class_name.partition(" ")[0]
+        if not (self.all_classes and is_of_kind) or class_name == self.class_name:
+            return None
+        other = next((one for one in self.all_classes if one.class_name == class_name), Decision(class_name, ""))
+        return None if other.owner is None else other
 
 
 def class_decision(class_kind: Kind, name: str, found: CustomResource | None) -> Decision:

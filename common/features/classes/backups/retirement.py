@@ -16,10 +16,11 @@ from common.features.classes.backups.credentials import read_source
 from common.features.classes.backups.folder import NamespaceFolder
 from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.owner import Decision
-from common.features.classes.backups.platform_secrets import PlatformSecrets
+from common.features.classes.backups.platform_secrets import SECRET_MISSING, PlatformSecrets
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import NAMESPACE
+from common.storage.failure import Failure
 from common.text import epoch, timestamp
 
 RETIREMENT_UNCLEAR = "RetirementUnclear"
@@ -62,9 +63,7 @@ async def current_history(
     """Return the history that a name has now. It writes nothing. Raises Failure, ApiError or LookupForbidden."""
     grant = Grant(backups=backups, namespace=namespace, application=application, name=name)
     place = backups.destination
-    source = await read_source(place, namespace, PlatformSecrets(lookup))
-    folder = NamespaceFolder(grant, place, source, lookup, world.open_records)
-    team = await settle_team(folder, Decision("", None), lookup, world.now)
+    folder, team = await _read_team(grant, world, lookup)
     if place.sts is not None:
         folder = folder.of(replace(grant, generation=team.generation))
     if team.retirements and (place.sts is None or team.retirement_of(team.generation) is not None):
@@ -77,16 +76,43 @@ async def current_history(
     return History(folder.grant, is_retired=False)
 
 
+async def last_history(grant: Grant, world: World, lookup: Lookup) -> NamespaceFolder:
+    """Return the folder of the last cluster with a name, even if it is retired. Raises as `current_history` does."""
+    folder, team = await _read_team(grant, world, lookup)
+    for retirement in reversed(team.retirements if folder.has_generations else ()):
+        later = folder.of(replace(grant, generation=retirement.time))
+        if await later.has_history():
+            return later
+    return folder
+
+
+async def has_new_owner(grant: Grant, since: float, world: World, lookup: Lookup) -> bool:
+    """Whether a namespace follows one that was retired after a time. Raises as `current_history` does."""
+    try:
+        _, team = await _read_team(grant, world, lookup)
+    except Failure as failure:
+        if failure.reason != SECRET_MISSING:
+            raise
+        return False  # the class does not serve it
+    return epoch(team.generation) > since
+
+
+async def _read_team(grant: Grant, world: World, lookup: Lookup) -> tuple[NamespaceFolder, Team]:
+    place = grant.backups.destination
+    source = await read_source(place, grant.namespace, PlatformSecrets(lookup))
+    folder = NamespaceFolder(grant, place, source, lookup, world.open_records)
+    return folder, await settle_team(folder, Decision("", None), lookup, world.now)
+
+
 async def settle_team(folder: NamespaceFolder, decision: Decision, lookup: Lookup, now: float) -> Team:
     """Record what a class declares about a namespace. The caller owns the folder, unless the class is unknown."""
     stored = await folder.retirements()
-    declared = _declared(decision, folder.grant.namespace, None, now)
-    if not stored and not declared:
+    if not stored and not _declared(decision, folder.grant.namespace, None, now):
         return Team()
     found = await lookup.live(NAMESPACE, "", folder.grant.namespace, Object)
     team = Team(in_effect(stored), None if found is None else found.metadata)
     unclear = []
-    for record in _changes(stored, declared, decision, team.namespace):
+    for record in _changes(stored, decision, (folder.grant.namespace, None), team.namespace, now):
         is_new = not record.withdrawn and all(one.time != record.time for one in team.retirements)
         if is_new and not team.is_running(record):
             earlier = max((one.time for one in team.retirements if one.time < record.time), default="")
@@ -113,7 +139,7 @@ async def settle_cluster(
 ) -> list[RetirementRecord]:
     """Record what a class declares about a name in a folder that the caller owns, and return all of its records."""
     stored = await folder.retirements(name)
-    for record in _changes(stored, _declared(decision, folder.grant.namespace, name, now), decision, cluster):
+    for record in _changes(stored, decision, (folder.grant.namespace, name), cluster, now):
         await folder.record(record, name)
         stored = _with(stored, record)
     for record in in_effect(stored):
@@ -130,13 +156,24 @@ def _declared(decision: Decision, namespace: str, name: str | None, now: float) 
 
 
 def _changes(
-    stored: Sequence[RetirementRecord], declared: Iterable[ClassRetirement], decision: Decision, meta: ObjectMeta | None
+    stored: Sequence[RetirementRecord],
+    decision: Decision,
+    subject: tuple[str, str | None],
+    meta: ObjectMeta | None,
+    now: float,
 ) -> list[RetirementRecord]:
-    """A class that is missing or invalid withdraws nothing."""
+    """A class that is missing or invalid withdraws nothing.
+
+    A valid one also withdraws for the others of its kind, which may be gone or have another destination by now.
+    """
     if decision.owner is None:
         return []
     uid, created = ("", "") if meta is None else (meta.uid, meta.creation_timestamp)
-    return list(changed_records(stored, declared, decision.class_name, uid, created))
+    changes = list(changed_records(stored, _declared(decision, *subject, now), decision.class_name, uid, created))
+    for other in filter(None, map(decision.of_other, sorted({record.declared_by for record in stored}))):
+        theirs = changed_records(stored, _declared(other, *subject, now), other.class_name, uid, created)
+        changes += (record for record in theirs if record.withdrawn)
+    return changes
 
 
 def _with(stored: Iterable[RetirementRecord], record: RetirementRecord) -> list[RetirementRecord]:

@@ -7,10 +7,12 @@ from msgspec.structs import replace
 
 from common.control.errors.failures import failure_of
 from common.control.operator import World
-from common.features.backups.recovery.restore_from import restore_fields
+from common.features.backups.recovery.restore_from import read_request, restore_fields
+from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, NOT_STARTED_EMPTY
 from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.measure import MAX_MEASURED_OBJECTS, split_history
 from common.features.backups.retirement.records import RetirementRecord, in_effect
+from common.features.backups.retirement.selection import is_continued
 from common.features.classes.backups.api import ClassBackups, ClassDestination
 from common.features.classes.backups.credentials import read_source
 from common.features.classes.backups.expiry import Expiry, ExpiryJobs
@@ -36,6 +38,7 @@ from common.kube.objects import Object, ObjectMeta
 from common.resources.kind import CustomResource, Kind
 from common.storage.failure import Failure
 from common.text import timestamp
+from common.workload.restore_from import split_reference
 from common.workload.retirement import Retirement
 
 REPEAT_SECONDS = 86400.0
@@ -87,8 +90,12 @@ class Survey:
         self._found: set[tuple[str, str | None]] = set()
         self._expiries: list[float] = []
 
-    async def run(self, backups: ClassBackups) -> Outcome:
-        """Survey the destination and then its copy, which would otherwise get expired backups again."""
+    async def run(self, backups: ClassBackups, expiring: Sequence[GoneHistory] = ()) -> Outcome:
+        """Survey the destination and then its copy, which would otherwise get expired backups again.
+
+        The `expiring` histories stay listed while their folder is unreadable, as it is without its team's Secret.
+        """
+        items: list[GoneHistory] = []
         declared = {one.namespace for one in self._decision.retired}
         for place in filter(None, (backups.destination, backups.copy_destination)):
             grant = Grant(backups=backups, namespace="", application=application_of(self._kind), name="")
@@ -97,12 +104,17 @@ class Survey:
                 found = await namespaces_in(grant, place, self._platform, self._lookup, self._world.open_records)
             except _FAILURES as error:
                 self._note("", error)
+            known = [one for one in expiring if place.sts is None and one.url == _url(grant, place, one)]
+            found |= {one.namespace for one in known}
             for namespace in (*sorted(declared), *sorted(found - declared)):
                 try:
                     await self._namespace(replace(grant, namespace=namespace), place, is_declared=namespace in declared)
                 except _FAILURES as error:
-                    self._unrecorded[namespace] = self._note(namespace, error)
-        items = [item for _, found_items in self._memory.values() for item in found_items]
+                    self._unrecorded[namespace] = cause = self._note(namespace, error)
+                    message = f"Nothing expires while the folder cannot be read: {cause.message}"[:MAX_MESSAGE_LENGTH]
+                    items += (replace(one, message=message) for one in known if one.namespace == namespace)
+        measured = [item for _, found_items in self._memory.values() for item in found_items]
+        items = [*measured, *(one for one in items if all(one.url != other.url for other in measured))]
         unrecorded = {name: failure for name, failure in self._unrecorded.items() if name in declared}
         next_expiry = min((time for time in self._expiries if time > self._world.now), default=None)
         return Outcome(Histories.bounded(items, self._unread), self._memory, unrecorded, self._found, next_expiry)
@@ -161,7 +173,9 @@ class Survey:
         name = folder.grant.name
         stored = await settle_cluster(folder, name, self._decision, present, self._world.now)
         gone = []
-        for record in in_effect(stored):
+        records = in_effect(stored)
+        branches = [] if all(record.expired for record in records) else await folder.branches()
+        for record in (one for one in records if not is_continued(one, branches)):
             if record.gone_since:
                 gone.append(record)
             elif of_team is not None or not _is_named(await self._live(folder.grant), record):
@@ -177,7 +191,7 @@ class Survey:
             return
         self._expiries += (time for _, time in pending if time is not None)
         due = tuple(one for one, time in pending if time is not None and time <= now)
-        key = (url, prefix.retirements, due, prefix.present and prefix.present.uid)
+        key = (url, prefix.retirements, due, prefix.present and prefix.present.uid, due and self._awaited_by(grant))
         if key in self._earlier and now < self._earlier[key][0]:
             self._memory[key] = self._earlier[key]
             return
@@ -228,11 +242,11 @@ class Survey:
         return "Only objects that are no backups of triad are left"
 
     def _awaited_by(self, grant: Grant) -> str:
-        for cluster in self._world.custom[self._kind.key].of(grant.namespace):
-            if _predecessor(cluster) == grant.name:
+        for cluster in self._world.custom[self._kind.key]:
+            if _succeeds(cluster, grant):
                 stored = (one for at in effective_schedules(cluster, self._world) for one in at.evidence.schedules)
                 if not any(schedule.newest_time for schedule in stored):
-                    return f"Its successor {cluster.metadata.name} has no backup yet"
+                    return f"Its successor {cluster.metadata.namespace}/{cluster.metadata.name} has no backup yet"
         return ""
 
     async def _live(self, grant: Grant) -> ObjectMeta | None:
@@ -255,9 +269,18 @@ def _is_named(cluster: ObjectMeta | None, record: RetirementRecord) -> bool:
     return cluster is not None and record.names(cluster.uid, cluster.creation_timestamp)
 
 
-def _predecessor(cluster: CustomResource) -> str | None:
-    fields = restore_fields(cluster)
-    return None if fields is None else fields.values.get("predecessor")
+def _succeeds(cluster: CustomResource, grant: Grant) -> bool:
+    """Whether a cluster names this one as its predecessor, or has its name and may have found its data on PVCs."""
+    meta = cluster.metadata
+    if (meta.namespace, meta.name) == (grant.namespace, grant.name):
+        is_same_team = Grant.of(grant.backups, cluster).generation == grant.generation
+        return is_same_team and cluster.condition(EARLIER_BACKUPS_IGNORED).get("reason") == NOT_STARTED_EMPTY
+    predecessor = read_request(restore_fields(cluster), meta).predecessor
+    return split_reference(predecessor, meta.namespace) == (grant.namespace, grant.name)
+
+
+def _url(grant: Grant, place: ClassDestination, history: GoneHistory) -> str:
+    return replace(grant, namespace=history.namespace, name=history.name).url(place)
 
 
 def _as_failure(error: Exception) -> Failure:

@@ -2,23 +2,28 @@
 
 import asyncio
 import logging
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import override
 from weakref import WeakKeyDictionary
 
+from common.control.annotations.values import parse_retirement
 from common.control.errors.failures import failure_of
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
-from common.control.verdict import failing_condition
+from common.control.verdict import RETIRED, failing_condition
+from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.rules import PENDING, RECORDED
+from common.features.classes.backups.grant import recorded_grant, writes_to_class
 from common.features.classes.backups.histories import Histories, UnreadFolder, stored_histories
 from common.features.classes.backups.owner import Decision
+from common.keys import user_keys
 from common.kube.client import Client
 from common.kube.lookup import Lookup
 from common.resources.kind import CustomResource, Kind
-from common.text import epoch, format_names
+from common.text import epoch, format_names, timestamp
 lazy from common.features.classes.backups.expiry import ExpiryJobs
 lazy from common.features.classes.backups.survey import Memory, Outcome, Survey
 
@@ -41,6 +46,8 @@ class _State:
     histories: Histories | None = None
     condition: Condition | None = None
     memory: Memory = field(default_factory=dict)
+    deleted: list[GoneHistory] = field(default_factory=list)
+    """The expiring histories of the clusters that were deleted since the last survey."""
 
 
 _STATES: WeakKeyDictionary[World, dict[Key, _State]] = WeakKeyDictionary()
@@ -66,6 +73,7 @@ class Surveyor(Upkeep):
         self._turn = asyncio.Lock()
         if self._kind is not None:
             world.custom[self._kind.key].on_change.append(self._on_cluster)
+            world.custom[class_kind.key].on_change.append(self._on_change)
 
     @override
     async def maintain(self, key: Key, cluster_class: CustomResource) -> Plan | None:
@@ -80,7 +88,9 @@ class Surveyor(Upkeep):
         if key in self._states and self._states[key].inputs != inputs:
             earlier = self._states[key]
             self.forget(key)  # it may be about to delete what the edit keeps
-            self._states[key] = _State(inputs, histories=earlier.histories, memory=earlier.memory)
+            self._states[key] = _State(
+                inputs, histories=earlier.histories, memory=earlier.memory, deleted=earlier.deleted
+            )
         state = self._states.setdefault(key, _State(inputs))
         if state.task is None and self._world.now >= state.due:
             state.due = self._world.now + SURVEY_SECONDS
@@ -96,6 +106,12 @@ class Surveyor(Upkeep):
             state.task.cancel()
 
     def _on_cluster(self, old: CustomResource | None, new: CustomResource | None) -> None:
+        if old is not None and new is None:
+            for state in self._states.values():
+                state.deleted += _expiring(old, self._world.now)
+        self._on_change(old, new)
+
+    def _on_change(self, old: CustomResource | None, new: CustomResource | None) -> None:
         if old is None or new is None:
             for key, state in self._states.items():
                 state.due = min(state.due, self._world.now + AFTER_CHANGE_SECONDS)
@@ -105,15 +121,19 @@ class Surveyor(Upkeep):
         world = self._world
         lookup = world.lookup or Lookup(self._client)
         decision = Decision.of(cluster_class)
+        listed = (surveyed_histories(key, cluster_class, world) or Histories()).items
         try:
             async with self._turn:
                 jobs = ExpiryJobs(self._package, cluster_class, world, lookup)
-                outcome = await Survey(jobs, kind, decision, state.memory, world, lookup).run(
-                    cluster_class.spec.backups
-                )
+                decision = decision.among(world.custom[cluster_class.kind.key])
+                deleted = len(state.deleted)
+                expiring = {(one.url, one.retired_time): one for one in (*state.deleted, *listed) if one.expiry_time}
+                survey = Survey(jobs, kind, decision, state.memory, world, lookup)
+                outcome = await survey.run(cluster_class.spec.backups, list(expiring.values()))
+                del state.deleted[:deleted]
         except Exception as error:
             log.warning("Cannot survey the backups of a class", extra={"key": str(key)}, exc_info=error)
-            state.histories = Histories(unread=(UnreadFolder(message=failure_of(error).message),))
+            state.histories = Histories(items=listed, unread=(UnreadFolder(message=failure_of(error).message),))
             state.due = min(state.due, world.now + RETRY_SECONDS)
         else:
             state.histories = outcome.histories
@@ -124,6 +144,23 @@ class Surveyor(Upkeep):
             state.due = min(filter(None, (state.due, retry, outcome.next_expiry)))
         state.task = None
         world.requeue(key)
+
+
+def _expiring(deleted: CustomResource, now: float) -> Iterator[GoneHistory]:
+    """Yield what is known without the storage, in case the Secret of the team is removed before the next survey."""
+    grant = recorded_grant(deleted)
+    retirement = parse_retirement(deleted.metadata.annotations.get(user_keys.RETIRED, ""))
+    is_recorded = deleted.condition(RETIRED).get("reason") == RECORDED and writes_to_class(deleted)
+    if grant is None or not is_recorded or isinstance(retirement, str) or retirement.expiry_seconds is None:
+        return
+    for place in grant.places:
+        yield GoneHistory(
+            namespace=grant.namespace,
+            name=grant.name,
+            url=grant.url(place),
+            retired_time=retirement.utc_time,
+            expiry_time=timestamp(now + retirement.expiry_seconds),
+        )
 
 
 def _condition(decision: Decision, outcome: Outcome, now: float) -> Condition:

@@ -8,14 +8,14 @@ import pytest
 from common.control.annotations.values import parse_retirement
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.model import Ancestry, Branch, Fork
-from common.features.backups.lineage.store import read_inventory, record_branch
+from common.features.backups.lineage.store import claim_prefix, read_branches, read_inventory, record_branch
 from common.features.backups.programs import pruning
 from common.features.backups.programs.catalog import index_objects, upload_object, write_manifest
 from common.features.backups.programs.entrypoint import UploadRequest
 from common.features.backups.programs.list_program import described_snapshots
 from common.features.backups.programs.retirement import expire_retired, record_retirement
 from common.features.backups.retirement.records import RetirementRecord, in_effect
-from common.features.backups.retirement.selection import without_retired
+from common.features.backups.retirement.selection import is_continued, of_predecessor, without_retired
 from common.features.backups.retirement.store import read_retirements, write_retirement
 from common.storage.backends import open_storage
 from common.storage.failure import Failure
@@ -97,7 +97,8 @@ def test_only_the_marked_cluster_withdraws_its_retirement(tmp_path):
     prefix.back_up("marked", 10)
 
     def record(uid, retirement):
-        record_retirement(prefix.storage, Namespace(prefix=PREFIX, owner_uid=uid, retirement=retirement))
+        options = Namespace(prefix=PREFIX, owner_uid=uid, retirement=retirement, retired_cluster="shop/db")
+        record_retirement(prefix.storage, options)
 
     record("marked", RETIREMENT)
     record("next", None)
@@ -105,6 +106,41 @@ def test_only_the_marked_cluster_withdraws_its_retirement(tmp_path):
     record("marked", None)
     prefix.expire()
     assert prefix.recoverable() == ["marked"]
+
+
+def test_a_prefix_that_another_cluster_owns_gets_no_record(tmp_path):
+    prefix = Prefix(volume(tmp_path / "other"))
+    claim_prefix(prefix.storage, PREFIX, Owner(uid="theirs", namespace="shop", name="other"))
+    prefix.back_up("theirs", -10)
+    options = Namespace(prefix=PREFIX, owner_uid="marked", retirement=RETIREMENT, retired_cluster="shop/db")
+    record_retirement(prefix.storage, options)
+    assert prefix.recoverable() == ["theirs"]
+
+
+@pytest.mark.parametrize(("seconds", "left"), [(-20, []), (20, ["second"])], ids=["before", "after"])
+def test_a_recreation_counts_by_its_time_if_the_listing_has_only_the_last_uid(tmp_path, seconds, left):
+    prefix = Prefix(volume(tmp_path / "other"))
+    for uid in ("first", "second"):
+        claim_prefix(prefix.storage, PREFIX, Owner(uid=uid, cluster_id="data"), now=RETIRED_AT + seconds)
+    prefix.back_up("second", -10, "data")
+    record = RetirementRecord(time=RETIREMENT.time, declared_by="ElasticsearchClass gold")
+    write_retirement(prefix.storage, PREFIX, record)
+    assert (prefix.recoverable(), is_continued(record, read_branches(prefix.storage, PREFIX))) == (left, bool(left))
+    prefix.expire()
+    assert prefix.stored() == left
+
+
+def test_a_successor_gets_only_the_last_owner_of_the_name(prefix):
+    def offered(*records):
+        inventory = read_inventory(prefix.storage, PREFIX, prefix.snapshots())
+        return {one.owner_uid for one in of_predecessor(inventory, records).backups}
+
+    first = RetirementRecord(time=RETIREMENT.time)
+    second = timestamp(RETIRED_AT + 30)
+    assert offered(first) == {"old"}
+    assert offered(first, RetirementRecord(time=second, expired=True)) == set()
+    prefix.back_up("later", 20)
+    assert offered(first) == offered(first, RetirementRecord(time=second)) == {"later"}
 
 
 def test_a_damaged_record_is_not_an_absent_one(prefix):

@@ -43,7 +43,7 @@
       destinations of its schedules have been read, and while a new cluster waits for your choice.
     RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom` or wait for a `branch`, and not recover the cluster's backups.
     Refreshed: Whether a clone with `restoreFrom.schedule` gets the data of its source on time. It is `Unknown` during a refresh.
-    Retired: Set to `True` while a cluster is [retired](../retirement.md), so that no new cluster would get its backups.
+    Retired: Set to `True` while a cluster is [retired](../retirement.md), or its namespace is, so that a recovery after a loss would not get its backups.
     RetirementsRecorded: Whether the storage has the [retirements](../retirement.md) that a class lists.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`

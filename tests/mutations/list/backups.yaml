@@ -550,3 +550,73 @@
     before: "if predecessor.exists or newest is None:"
     after: "if newest is None:\n        return _recover(intent, lineage, both, now)\n    if predecessor.exists:"
   caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_history_follows_a_rename
+
+- name: A revived Elasticsearch cluster stays retired
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: '(early - _recreated_later(record, branches))'
+    after: 'early'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_a_cluster_on_retained_pvcs_is_no_longer_retired[es]
+
+- name: A revived cluster is listed as gone
+  edits:
+  - file: common/features/classes/backups/survey.py
+    before: 'if not is_continued(one, branches)'
+    after: 'if True'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_a_cluster_on_retained_pvcs_is_no_longer_retired[sdk]
+
+- name: A restore in Git brings retired data back
+  edits:
+  - file: common/features/backups/retirement/selection.py
+    before: 'if branch.ancestry.restores and is_retired(branch)'
+    after: 'if False'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_a_restore_in_git_does_not_bring_retired_data_back[etcd]
+
+- name: A successor does not get the backups of a retired predecessor
+  edits:
+  - file: common/features/backups/programs/list_program.py
+    before: 'if options.predecessor:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_one_commit_renames_a_cluster_and_retires_its_old_name
+
+- name: Backups expire before a successor in another namespace has its own
+  edits:
+  - file: common/features/classes/backups/survey.py
+    before: 'if _succeeds(cluster, grant):'
+    after: 'if cluster.metadata.namespace == grant.namespace and _succeeds(cluster, grant):'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_nothing_expires_while_a_successor_in_another_namespace_has_no_backup[etcd]
+
+- name: The next team inherits the consent for a retired one
+  edits:
+  - file: common/features/classes/backups/retirement.py
+    before: 'return epoch(team.generation) > since'
+    after: 'return False'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_the_next_team_inherits_no_consent[etcd]
+
+- name: A former location is not retired
+  edits:
+  - file: common/features/backups/retirement/rules.py
+    before: 'for at in (*own, *former)'
+    after: 'for at in own'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_the_destination_of_a_former_class_is_retired_too
+
+- name: A retirement names the cluster that has taken a prefix over
+  edits:
+  - file: common/features/backups/programs/retirement.py
+    before: 'return bool(owners) and cluster not in owners'
+    after: 'return False'
+  caught_by: tests/unit/common/features/backups/programs/test_retirement.py::test_a_prefix_that_another_cluster_owns_gets_no_record
+
+- name: The retirement of a running cluster outlives its class
+  edits:
+  - file: common/features/classes/backups/retirement.py
+    before: 'for record in theirs if record.withdrawn'
+    after: 'for record in theirs if False'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_the_retirement_of_a_running_cluster_ends_with_its_class[cluster]
+
+- name: Retired backups vanish from the report with the Secret of their team
+  edits:
+  - file: common/features/classes/backups/survey.py
+    before: 'found |= {one.namespace for one in known}'
+    after: 'found |= set()'
+  caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_backups_stay_listed_without_the_secret_of_their_team

@@ -86,6 +86,11 @@ class Grant(Struct, frozen=True, kw_only=True):
         keys = (self.keys_secret,) if self.backups.client_encryption else ()
         return (*map(self.credentials_secret, self.places), *keys)
 
+    def url(self, place: ClassDestination) -> str:
+        """Return the URL of the cluster's prefix."""
+        destination = self.destination(place)
+        return destination.url(destination.prefix or "")
+
     def folder_url(self, place: ClassDestination) -> str:
         """Return the URL of the namespace's folder."""
         return self.destination(place).url(place.folder(self.folder_name))

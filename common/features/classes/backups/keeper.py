@@ -100,6 +100,7 @@ class BackupAccessKeeper(Upkeep):
     ) -> float:
         """Return the seconds until the next delivery."""
         try:
+            decision = decision.among(self._world.custom[self._class_kind.key])
             delivery = Delivery(self._operator, resource, grant, decision, self._world, self._client)
             current, former, generation, retired = await delivery.run()
         except Conflict:

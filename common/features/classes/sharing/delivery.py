@@ -14,6 +14,7 @@ from common.features.backups.recovery.named_cluster import (
     recorded_access,
     source_secret,
 )
+from common.features.backups.recovery.restore_from import read_request, restore_fields
 from common.features.classes.backups.credentials import obtain_for_reader, read_reader_source, read_source, withdrawn
 from common.features.classes.backups.folder import NamespaceFolder, kubernetes_cluster_id, operator_site
 from common.features.classes.backups.grant import Grant, recorded_grant, writes_to_class
@@ -21,7 +22,7 @@ from common.features.classes.backups.granted_secrets import GrantedSecrets, time
 from common.features.classes.backups.keys import namespace_keys
 from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, class_decision, refusal
 from common.features.classes.backups.platform_secrets import SECRET_MISSING, SECRET_UNUSABLE, PlatformSecrets, Purpose
-from common.features.classes.backups.retirement import current_history
+from common.features.classes.backups.retirement import current_history, has_new_owner, last_history
 from common.keys import class_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
@@ -102,24 +103,34 @@ class SourceDelivery:
         return grant, source.class_record.name
 
     async def _find_deleted(self, namespace: str, name: str) -> tuple[Grant, str] | None:
-        """The consent of a cluster that is gone is in its folder, and ends with a retirement."""
+        """The consent of a cluster that is gone is in its folder."""
         unreadable = None
         for cluster_class in sorted(self._world.custom[self._class_kind.key], key=lambda one: one.metadata.name):
             if cluster_class.spec is None or cluster_class.spec.backups is None:
                 continue
             backups = cluster_class.spec.backups
-            application = Grant.of(backups, self._cluster).application
+            own = replace(Grant.of(backups, self._cluster), generation="")
             try:
-                history = await current_history(backups, namespace, application, name, self._world, self._lookup)
-                folder = await self._folder(history.grant)
-                if not history.is_retired and self._reader in await folder.readers():
-                    return history.grant, cluster_class.metadata.name
+                folder = await self._history(replace(own, namespace=namespace, name=name))
+                if folder is None or self._reader not in await folder.readers():
+                    continue
+                if not await has_new_owner(own, await folder.consent_time(), self._world, self._lookup):
+                    return folder.grant, cluster_class.metadata.name
             except Failure as failure:
                 if failure.reason != SECRET_MISSING or backups.destination.sts is not None:
                     unreadable = failure
         if unreadable is not None:
             raise unreadable
         return None
+
+    async def _history(self, grant: Grant) -> NamespaceFolder | None:
+        """Only a successor gets retired backups, so that one commit can move a cluster and retire its old name."""
+        if read_request(restore_fields(self._cluster), self._cluster.metadata).predecessor:
+            return await last_history(grant, self._world, self._lookup)
+        history = await current_history(
+            grant.backups, grant.namespace, grant.application, grant.name, self._world, self._lookup
+        )
+        return None if history.is_retired else await self._folder(history.grant)
 
     async def _issue(self, reference: str, grant: Grant, class_name: str) -> None:
         await self._require_own_folder(grant, class_name)

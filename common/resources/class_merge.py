@@ -14,6 +14,7 @@ from common.json_types import JsonDict, JsonMapping
 from common.resources.class_meta import ClassedMeta
 from common.resources.class_record import ClassRecord
 from common.resources.class_support import ClassSupport
+from common.text import format_names
 
 SCHEDULES = "snapshots"
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -82,6 +83,18 @@ def merge_schedules(defaults: list[Any], own: list[Any]) -> list[Any]:
     ]
     added = [one for one in own if not any(_is_namesake(one, default) for default in defaults)]
     return merged + added if all(names.count(name) == 1 for name in names) else own
+
+
+def unmatched_override(defaults: JsonMapping, own: object) -> tuple[str, str] | None:
+    """Return the field and the problem of the first schedule that changes one which the class does not have."""
+    schedules = value_at_path(own, SCHEDULES)
+    names = [one.get("name") for one in defaults.get(SCHEDULES) or ()]
+    for index, one in enumerate(schedules if isinstance(schedules, list) else ()):
+        if is_schedule_override(one) and one.get("name") not in names:
+            known = format_names(names) if names else "it has none"
+            problem = f"A schedule without a destination must name a schedule of the class ({known})"
+            return f"spec.{SCHEDULES}[{index}].name", f"{problem}. Change the name, or add a destination"
+    return None
 
 
 def is_schedule_override(schedule: object) -> bool:

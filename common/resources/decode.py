@@ -12,7 +12,7 @@ import msgspec
 from common.json_types import JsonDict, JsonMapping
 from common.keys.user_keys import COPY_OF
 from common.kube.objects import ObjectMeta, shared_json
-from common.resources.class_merge import effective_spec, filled_in
+from common.resources.class_merge import effective_spec, filled_in, unmatched_override
 from common.resources.class_meta import (
     AWAITING_CLASS,
     ClassedMeta,
@@ -109,9 +109,13 @@ def _resource(kind: Kind, metadata: ObjectMeta, raw: object, status: JsonDict) -
     by_annotation = kind.operations == "annotations"
     class_name = None if kind.classes is None else named_class(by_annotation, metadata.annotations, raw)
     awaited = "" if kind.classes is None else awaited_class(metadata, class_name)
+    unmatched = None
     if kind.classes is not None and isinstance(metadata, ClassedMeta) and class_name != "" and not awaited:
+        unmatched = unmatched_override(metadata.record.defaults, raw)
         raw = effective_spec(kind.classes, metadata, raw)
     spec, problem, ignored_keys = _decode_spec(kind, raw)
+    if problem is not None and unmatched is not None:  # the merged list has other indices than the user's
+        problem = Problem("InvalidSpec", str(FieldError(*unmatched)), unmatched[0])
     if awaited:
         field = class_field(by_annotation)
         spec = None

@@ -190,7 +190,7 @@ def _describe(outcome: Outcome) -> Preview:
     before = outcome.before
     after = outcome.after
     document = outcome.document
-    preview = replace(_preview(outcome.resource, _key(outcome), "unchanged"), document=document)
+    preview = replace(_preview(outcome.resource, _key(outcome), "unchanged"), document=document, outcome=outcome)
     if outcome.rejection and document is not None:
         return replace(
             preview, action="rejected", rejection=Rejection("API server", document.locate(outcome.rejection))

@@ -3,39 +3,30 @@
 import asyncio
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.cli.applications import applications_for
 from common.cli.features.values import mappings, value
 from common.cli.preview import files
 from common.cli.preview.result import Preview
-from common.cli.preview.worlds import Overlay, load_worlds
+from common.cli.preview.succession import Succession, missing_consent, read_succession
 from common.cli.session import Session
 from common.control.annotations.values import parse_namespaces, parse_yaml
-from common.engine.forecast.result import Forecast
+from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, SEARCH_FAILED
-from common.features.classes.backups.grant import recorded_grant
-from common.features.classes.observe_schedules import effective_schedules
-from common.features.recoverability.assessment import assess
 from common.keys import DECLARED, user_keys
-from common.kube.client import Client
 from common.kube.errors import Forbidden
+from common.kube.resource import NAMESPACE
 from common.manifests.document import Document
 from common.resources.kind import Kind
+from common.text import format_names
 from common.workload.restore_from import split_reference
 
 type _Subject = tuple[str, str, str]
 
 
-class _Source(NamedTuple):
-    """What a successor needs to know about a deleted cluster."""
-
-    shared_with: str
-    has_class_backups: bool
-    recovery_point: str = ""
-    """The time up to which a recovery would get its data; empty if there is none, or if that is not known."""
+RECENT_SECONDS = 600
+"""A backup that lacks no more than this counts as the one that was taken for the rename."""
 
 
 def with_renames(
@@ -44,6 +35,7 @@ def with_renames(
     """Say what each new cluster gets of a deleted one. `session` is None under --offline."""
     earlier = {(one.kind, one.namespace or namespace, one.name): one for one in base}
     results = list(previews)
+    outcomes = [one.outcome for one in previews if one.outcome is not None]
     deleted = {one.subject: index for index, one in enumerate(previews) if _is_deleted_cluster(one, earlier)}
     for index, new in enumerate(previews):
         if new.document is None or (kind := files.kind_of(new.document)) is None or not kind.is_cluster:
@@ -51,9 +43,12 @@ def with_renames(
         named = _predecessor(new, new.document)
         if named in deleted and _has_not_started(new, kind, earlier, session):
             old = results[deleted[named]]
-            live = None if session is None else asyncio.run(_of_live_cluster(old, kind, session))
-            source = live or _of_manifest(earlier[named])
-            results[deleted[named]], results[index] = _hand_over(old, new, new.document, source)
+            live = None if session is None else asyncio.run(read_succession(old, new, kind, outcomes, session))
+            succession = live or _of_manifest(old, new, earlier[named])
+            results[index] = _as_successor(old, new, new.document, succession, is_live=live is not None)
+            if _is_recent(succession):
+                holders = {named} if old.namespace == new.namespace else {named, (NAMESPACE.kind, "", old.namespace)}
+                results = [_hand_over(one, new, succession) if one.subject in holders else one for one in results]
         elif named not in deleted and new.action == "create" and new.subject not in earlier:
             results[index] = _with_notes(new, _remedies(new, kind, (previews[one] for one in deleted.values())))
     return results
@@ -88,50 +83,59 @@ def _has_not_started(new: Preview, kind: Kind, earlier: dict[_Subject, Document]
     return False
 
 
-def _of_manifest(document: Document) -> _Source:
+def _of_manifest(old: Preview, new: Preview, document: Document) -> Succession:
     """Only the live cluster shows a default class, and whether there is a backup."""
     annotations = value(document.object, dict, "metadata", "annotations")
     has_class = bool(value(document.object, str, "spec", "className") or annotations.get(user_keys.CLASS))
     has_own = any("destination" in schedule for schedule in mappings(document.object, "spec", "snapshots"))
-    return _Source(value(annotations, str, user_keys.SHARE_BACKUPS_WITH), has_class and not has_own)
+    readers = (old.namespace, *parse_namespaces(value(annotations, str, user_keys.SHARE_BACKUPS_WITH)))
+    needs_consent = has_class and not has_own and new.namespace not in readers
+    return Succession(obstacle=missing_consent(old, new.namespace) if needs_consent else "")
 
 
-async def _of_live_cluster(old: Preview, kind: Kind, session: Session) -> _Source | None:
-    (application,) = applications_for([old])
-    async with Client(session.access) as client, Overlay(session.access, ()) as overlay:
-        world = (await load_worlds(application.operator(), client, overlay, [old.namespace])).before
-    cluster = world.custom[kind.key].get(old.namespace, old.name)
-    if cluster is None:
-        return None
-    schedules = effective_schedules(cluster, world)
-    grant = recorded_grant(cluster)
-    granted = () if grant is None else grant.secret_names
-    assessments = [assess(one.evidence, world.now, is_current=False) for one in schedules]
-    points = (one.loss.recovery_point for one in assessments if one.loss and not one.loss.omitted)
-    return _Source(
-        shared_with=cluster.metadata.annotations.get(user_keys.SHARE_BACKUPS_WITH, ""),
-        has_class_backups=any(one.spec.destination.secret_name in granted for one in schedules),
-        recovery_point="" if any(one.doubt for one in assessments) else max(points, default=""),
-    )
+def _is_recent(succession: Succession) -> bool:
+    """A hibernated cluster takes no writes, so its backup does not age."""
+    return succession.loss is not None and succession.loss.seconds <= RECENT_SECONDS
 
 
-def _hand_over(old: Preview, new: Preview, document: Document, source: _Source) -> tuple[Preview, Preview]:
-    """Return both previews. The volumes of the deleted cluster are no loss if its successor gets a backup."""
-    has_consent = new.namespace in (old.namespace, *parse_namespaces(source.shared_with))
-    if source.has_class_backups and not has_consent:
-        message = (
-            f"It would wait for the backups of {old}, which does not share them with namespace {new.namespace}. Apply "
-            f"the annotation {user_keys.SHARE_BACKUPS_WITH}={new.namespace} to that cluster first, and delete it in a "
-            "later change"
-        )
+def _as_successor(old: Preview, new: Preview, document: Document, succession: Succession, *, is_live: bool) -> Preview:
+    if succession.obstacle:
         field = "metadata.annotations" if _uses_annotation(new) else "spec.restoreFrom.predecessor"
-        return old, replace(new, findings=(*new.findings, document.locate(message, field, reason=SEARCH_FAILED)))
-    if not source.recovery_point:
-        return old, _with_notes(new, [f"It starts only if {old} has a backup, and none is known that it can rely on."])
+        return replace(new, findings=(*new.findings, document.locate(succession.obstacle, field, reason=SEARCH_FAILED)))
+    new = _with_notes(new, succession.notes)
+    if succession.retained_pvcs:
+        why = (
+            f"{new} starts from the retained PVCs {format_names(succession.retained_pvcs)}, and gets none of this "
+            "cluster's data. Delete those PVCs first, or remove predecessor if you want to revert to their data"
+        )
+        return _with_loss(new, old, why)
+    if succession.loss is None:
+        note = f"It starts only if {old} has a backup, and none is known that it can rely on."
+        new = _with_notes(new, [note])
+        why = f"It has no backup that {new} can rely on. Run `triad report` for the cause"
+        return _with_loss(new, old, why) if is_live else new
+    point = succession.loss.recovery_point
+    if not _is_recent(succession):
+        remedy = f"First stop the clients, apply this manifest, and wait until it has succeeded: {succession.snapshot}"
+        return _with_loss(new, old, f"{new} starts from its backup of {point}, and lacks all later writes. {remedy}")
+    note = f"It starts from the newest backup of {old}, now that of {point}, and lacks later writes."
+    return _with_notes(new, [note])
+
+
+def _with_loss(new: Preview, old: Preview, why: str) -> Preview:
+    """It is a loss even if the predecessor's PVCs stay, because nothing merges their data into the successor's."""
+    losses = (*new.forecast.data_loss, DataLoss(old.kind, old.name, why))
+    return replace(new, forecast=replace(new.forecast, data_loss=losses))
+
+
+def _hand_over(deleted: Preview, new: Preview, succession: Succession) -> Preview:
+    """The volumes that go with a cluster or its Namespace are no loss, because its successor gets a backup."""
     why = f"{new} starts from the backups instead"
-    losses = tuple(replace(loss, why=why, replicated=True) for loss in old.forecast.data_loss)
-    note = f"It starts from the newest backup of {old}, now that of {source.recovery_point}, and lacks later writes."
-    return replace(old, forecast=replace(old.forecast, data_loss=losses)), _with_notes(new, [note])
+    losses = tuple(
+        replace(loss, why=why, replicated=True) if (loss.kind, loss.name) in succession.volumes else loss
+        for loss in deleted.forecast.data_loss
+    )
+    return replace(deleted, forecast=replace(deleted.forecast, data_loss=losses))
 
 
 def _remedies(new: Preview, kind: Kind, deleted: Iterable[Preview]) -> Iterator[str]:

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from common.cli import errors
 from common.cli.preview.coverage import Coverage, Unchecked
 from common.cli.preview.diff import Change
+from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effective_spec import EffectiveSpec, unknown_class
 from common.control.operator import World
 from common.control.plan import Refused, SpecFinding
@@ -76,6 +77,8 @@ class Preview(msgspec.Struct, frozen=True):
     effective_spec: EffectiveSpec | None = None
     unchecked: str = ""
     """Why nothing is known about a cluster: its class could not be seen."""
+    outcome: Outcome | None = None
+    """The object before and after its manifest is applied. There is none under --offline."""
 
     @property
     def subject(self) -> tuple[str, str, str]:

@@ -16,6 +16,7 @@ from common.cli.preview.ineffective import with_ineffective
 from common.cli.preview.removals import preview_removals, removed_documents
 from common.cli.preview.renames import with_renames
 from common.cli.preview.result import GATES, Preview, Report
+from common.cli.preview.retirements import with_retirements
 from common.cli.preview.unknown.resolve import Resolver
 from common.cli.preview.unknown.secrets import assume_live, assume_offline
 from common.cli.session import Session
@@ -115,7 +116,7 @@ def _check(
     else:
         assumed = assume_live(session, documents, resolver.provided, ledger)
         previews = files.preview_live(session, documents, assumed, ledger, allow_new=request.allow_new)
-        previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(previews)
+        previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(with_retirements(previews))
     previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
     if removed:

@@ -86,7 +86,7 @@ def _evidence(operator: Operator, resource: CustomResource, plan: Plan, world: W
         annotations=meta.annotations,
         is_copy=is_copy(meta),
         restore_from=_restore_from(resource),
-        snapshot_resources=[_snapshot_resource(run) for run in runs(snapshot_kinds)],
+        snapshot_resources=[snapshot_resource(run) for run in runs(snapshot_kinds)],
         has_separate_schedules=any(map(_reports_schedules, snapshot_kinds)),
         rehearsals=[run.status for run in runs([kind for kind in kinds if kind.family == "rehearsal"])],
         layout=layout_of(operator, resource),
@@ -99,7 +99,8 @@ def _restore_from(resource: CustomResource) -> object:
     return to_unstructured(getattr(resource.spec, "restore_from", None))
 
 
-def _snapshot_resource(run: CustomResource) -> SnapshotResource:
+def snapshot_resource(run: CustomResource) -> SnapshotResource:
+    """Return what the evidence needs of a valid snapshot resource."""
     is_scheduled = _reports_schedules(run.kind) and run.spec.schedule is not None
     return SnapshotResource(is_scheduled, run.status, getattr(run.spec, "destination", None), run.metadata.generation)
 

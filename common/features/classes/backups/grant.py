@@ -15,6 +15,7 @@ from common.features.backups.recovery.consent import readers_of
 from common.features.backups.retirement.records import compact_time
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource, Kind
+from common.text import format_names
 from common.workload.manifests import json_digest
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -142,6 +143,11 @@ def shared_with(cluster: CustomResource) -> tuple[str, ...]:
     """Return the namespaces that may read the cluster's backups in the destination of its class."""
     readers = readers_of(cluster)
     return readers if readers and writes_to_class(cluster) else ()
+
+
+def sharing_sentence(readers: Sequence[str]) -> str:
+    """Return what the condition BackupAccessGranted says once the consent for these namespaces is in the storage."""
+    return f"The backups of this cluster are shared with namespace {format_names(readers)}"
 
 
 def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:

@@ -17,13 +17,12 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import BackgroundWork, Upkeep
 from common.control.verdict import MAX_MESSAGE_LENGTH, RETIRED, failing_condition
-from common.features.classes.backups.grant import Grant, recorded_grant, shared_with
+from common.features.classes.backups.grant import Grant, recorded_grant, shared_with, sharing_sentence
 from common.features.classes.backups.owner import FOLDER_TAKEN, Decision, class_decision
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.secrets import secret_version
 from common.resources.kind import CustomResource, Kind
-from common.text import format_names
 lazy from common.features.classes.backups.delivery import Delivery
 
 log = logging.getLogger(__name__)
@@ -126,7 +125,7 @@ def _granted(grant: Grant, readers: tuple[str, ...], former: list[SpecFinding]) 
     if any(one.gcs is not None for one in grant.places):
         message += ". The permissions of the Google service account were not checked"
     if readers:
-        message += f". The backups of this cluster are shared with namespace {format_names(readers)}"
+        message += f". {sharing_sentence(readers)}"
     for finding in former:
         message += f". Only for a former destination: {finding.message}"
     return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message[:MAX_MESSAGE_LENGTH])

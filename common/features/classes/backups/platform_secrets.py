@@ -28,8 +28,9 @@ class Purpose(StrEnum):
 class PlatformSecrets:
     """The Secrets whose label offers them to classes. Many clusters share each read."""
 
-    def __init__(self, lookup: Lookup) -> None:
-        self.namespace = operator_namespace(lookup.client.access.namespace)
+    def __init__(self, lookup: Lookup, namespace: str = "") -> None:
+        """Only a caller that is not the operator passes the operator's namespace."""
+        self.namespace = namespace or operator_namespace(lookup.client.access.namespace)
         self._client = lookup.client
         self._lookup = lookup
 

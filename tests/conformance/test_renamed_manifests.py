@@ -39,7 +39,14 @@ def test_a_rename_that_names_its_predecessor_loses_only_the_last_writes(scenario
     assert "to {predecessor: db}" in notes(unnamed)
     assert unnamed["matchedGates"] == ([] if keeps_volumes else ["data-loss"])
 
-    named = plan_without(old, added=[successor(old, "db", name="orders")])
+    added = [successor(old, "db", name="orders")]
+    if scenario.application == "prometheus":
+        schedule = scenario.kubernetes.api.require(scenario.adapter.application.snapshot, "db")
+        spec = schedule["spec"] | {"prometheusName": "orders"}
+        added.append(
+            {"apiVersion": schedule["apiVersion"], "kind": schedule["kind"], "metadata": {"name": "db"}, "spec": spec}
+        )
+    named = plan_without(old, added=added)
     assert ("lacks later writes" in notes(named), named["matchedGates"]) == (True, [])
     assert plan_without(old, added=[successor(old, "other", name="orders")])["matchedGates"] == unnamed["matchedGates"]
 
@@ -51,6 +58,9 @@ def test_a_predecessor_without_a_backup_is_still_data_loss(scenario, plan_withou
     scenario.settle()
     report = plan_without(old, added=[successor(old, "db", name="orders")])
     assert (report["matchedGates"], "none is known" in notes(report)) == (["data-loss"], True)
+    scenario.user.edit({"spec": {"storage": {"whenDeleted": "Retain"}}})
+    scenario.settle()
+    assert plan_without(old, added=[successor(old, "db", name="orders")])["matchedGates"] == ["data-loss"]
 
 
 @ETCD_AND_PROMETHEUS

@@ -449,16 +449,65 @@
 - name: The plan passes a move without the consent of its source
   edits:
   - file: common/cli/preview/renames.py
-    before: 'if source.has_class_backups and not has_consent:'
+    before: 'if succession.obstacle:'
     after: 'if False:'
   caught_by: tests/conformance/test_renamed_manifests.py::test_a_move_out_of_the_folder_of_a_class_needs_the_consent_that_is_applied[etcd]
 
 - name: The plan passes a rename whose predecessor has no backup
   edits:
   - file: common/cli/preview/renames.py
-    before: 'if not source.recovery_point:'
-    after: 'if False:'
+    before: 'return _with_loss(new, old, why) if is_live else new'
+    after: 'return new'
   caught_by: tests/conformance/test_renamed_manifests.py::test_a_predecessor_without_a_backup_is_still_data_loss[etcd]
+
+- name: The plan passes a rename whose backup is old
+  edits:
+  - file: common/cli/preview/renames.py
+    before: 'succession.loss.seconds <= RECENT_SECONDS'
+    after: 'True'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_rename_needs_a_recent_backup_and_the_advised_snapshot_is_one[etcd]
+
+- name: The plan does not say that a successor searches elsewhere
+  edits:
+  - file: common/cli/preview/succession.py
+    before: 'if obstacle := _searches_elsewhere(old, predecessor, searched, new.namespace, before):'
+    after: 'if obstacle := "":'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_successor_must_search_where_the_backups_are[etcd]
+
+- name: The plan passes a move whose consent is not recorded
+  edits:
+  - file: common/cli/preview/succession.py
+    before: 'if sharing_sentence(readers) not in'
+    after: 'if False and sharing_sentence(readers) not in'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_move_needs_recorded_consent_and_read_only_credentials[etcd]
+
+- name: The plan passes a move without read-only credentials
+  edits:
+  - file: common/cli/preview/succession.py
+    before: 'if place.namespace_secrets is None:'
+    after: 'if True:'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_move_needs_recorded_consent_and_read_only_credentials[etcd]
+
+- name: The plan passes a rename onto retained PVCs
+  edits:
+  - file: common/cli/preview/succession.py
+    before: 'if search.inherits_data and'
+    after: 'if False and'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_retained_pvcs_of_the_new_name_win_over_the_predecessor[etcd]
+
+- name: An override of a renamed schedule is reported at an index of the merged list
+  edits:
+  - file: common/resources/decode.py
+    before: 'if problem is not None and unmatched is not None:'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_class_renames_a_schedule_that_the_cluster_overrides[etcd]
+
+- name: The plan passes a retirement that lets backups expire
+  edits:
+  - file: common/cli/preview/retirements.py
+    before: 'if _period_seconds(retirement) < _period_seconds(previous):'
+    after: 'if False:'
+  caught_by: tests/conformance/recoverable/test_planned_renames.py::test_retirement_is_data_loss_if_its_period_is_new_or_shorter[etcd-class]
 
 - name: The next cluster with a retired name recovers the retired backups
   edits:

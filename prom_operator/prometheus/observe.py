@@ -26,7 +26,8 @@ from common.sdk.workload import standard_labels
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
-from prom_operator.backup.class_schedules import ClassSchedules, class_schedules
+from prom_operator.backup.class_schedules import ClassSchedules
+from prom_operator.backup.observe_class_schedules import class_schedules
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in

@@ -47,8 +47,19 @@ class Platform:
     def apply(self, bucket):
         for spec in self.classes:
             spec["backups"]["destination"]["bucket"] = bucket
+            spec["rollout"] = {"soak": "5s"}
         for manifest in self.manifests:
             self.cluster.apply(manifest, OPERATORS_NAMESPACE)
+
+    def await_rollouts(self):
+        """A cluster that is lost during its soak would halt one."""
+
+        def finished(kind):
+            status = self.cluster.get(V1, kind, None, CLASS)["status"]
+            return State(status["rollout"].get("stableRevision") == status["revision"], str(status["rollout"]))
+
+        for kind in (one["kind"] for one in self.manifests if "spec" in one):
+            eventually(partial(finished, kind), TIMEOUT_SECONDS, f"the rollout of the {kind}")
 
     def remove(self):
         for manifest in self.manifests:
@@ -250,6 +261,7 @@ def grow_up(platform, production):
     production.write(2)
     platform.apply(SECOND_BUCKET)
     production.await_backups(SECOND_BUCKET)
+    platform.await_rollouts()
     production.lose_namespace()
     assert production.orders() == everywhere(1, 2)
 

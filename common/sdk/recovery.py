@@ -81,5 +81,9 @@ lazy from common.features.backups.lineage.graph import Descent as Descent
 lazy from common.features.backups.lineage.model import OwnerRecord as OwnerRecord
 lazy from common.features.backups.lineage.request import Request as Request
 lazy from common.features.backups.lineage.request import Seed as Seed
+lazy from common.features.backups.recovery.search import NamedSource as NamedSource
 lazy from common.features.backups.recovery.search import NewestBackup as NewestBackup
 lazy from common.features.backups.recovery.search import SearchJob as SearchJob
+lazy from common.features.backups.retirement.observation import ObservedRetirement as ObservedRetirement
+lazy from common.features.backups.retirement.observation import RecordingJob as RecordingJob
+lazy from common.workload.retirement import Retirement as Retirement

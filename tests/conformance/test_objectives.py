@@ -161,6 +161,7 @@ def test_a_class_states_objectives_through_its_defaults(application):
     with open_team(application) as team:
         team.apply_class(defaults=defaults)
         team.start()
+        team.scenario.wait(POLL_SECONDS)
         (verdict,) = reported(team.scenario).objectives
         assert (verdict.result, condition(team.scenario)["message"]) == ("Missed", str(verdict))
 

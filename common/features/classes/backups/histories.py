@@ -14,6 +14,9 @@ MAX_LISTED = 200
 MAX_UNREAD = 20
 MAX_MESSAGE_LENGTH = 400
 
+type Memory = dict[object, tuple[float, Sequence[GoneHistory]]]
+"""When each history is due again and what it had, by all that its entries depend on."""
+
 
 class UnreadFolder(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
     """What a survey could not read."""

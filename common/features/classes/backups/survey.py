@@ -26,6 +26,7 @@ from common.features.classes.backups.grant import Grant, application_of
 from common.features.classes.backups.histories import (
     MAX_MESSAGE_LENGTH,
     Histories,
+    Memory,
     UnreadFolder,
 )
 from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, Decision, refusal
@@ -44,9 +45,6 @@ from common.workload.retirement import Retirement
 REPEAT_SECONDS = 86400.0
 """A history without a cluster does not change, so it is measured again, and its expiry is retried, only after this."""
 _FAILURES = (Failure, ApiError, LookupForbidden)
-
-type Memory = dict[object, tuple[float, Sequence[GoneHistory]]]
-"""When each history is due again and what it had, by all that its entries depend on."""
 
 
 class Outcome(NamedTuple):

@@ -17,7 +17,7 @@ from common.control.verdict import RETIRED, failing_condition
 from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.rules import PENDING, RECORDED
 from common.features.classes.backups.grant import recorded_grant, writes_to_class
-from common.features.classes.backups.histories import Histories, UnreadFolder, stored_histories
+from common.features.classes.backups.histories import Histories, Memory, UnreadFolder, stored_histories
 from common.features.classes.backups.owner import Decision
 from common.keys import user_keys
 from common.kube.client import Client
@@ -25,7 +25,7 @@ from common.kube.lookup import Lookup
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch, format_names, timestamp
 lazy from common.features.classes.backups.expiry import ExpiryJobs
-lazy from common.features.classes.backups.survey import Memory, Outcome, Survey
+lazy from common.features.classes.backups.survey import Outcome, Survey
 
 log = logging.getLogger(__name__)
 

@@ -23,11 +23,11 @@ lazy from common.features.backups.copies.rules import report_copies as report_co
 lazy from common.features.backups.driver import Backups as Backups
 lazy from common.features.backups.job_settings import JOB_CONTAINER as JOB_CONTAINER
 lazy from common.features.backups.job_settings import JOB_RESOURCES as JOB_RESOURCES
+lazy from common.features.backups.location_records import locations_status as locations_status
 lazy from common.features.backups.locations.jobs import location_job_steps as location_job_steps
 lazy from common.features.backups.locations.observe import with_locations as with_locations
 lazy from common.features.backups.locations.outgoing import as_outgoing as as_outgoing
 lazy from common.features.backups.locations.outgoing import outgoing_schedule as outgoing_schedule
-lazy from common.features.backups.locations.records import locations_status as locations_status
 lazy from common.features.backups.one_time.act import create_restored_cluster as create_restored_cluster
 lazy from common.features.backups.one_time.kinds import KEY_COLUMN as KEY_COLUMN
 lazy from common.features.backups.one_time.kinds import MESSAGE_COLUMN as MESSAGE_COLUMN

@@ -50,6 +50,7 @@ lazy from common.features.backups.recovery.refresh_restore import is_refresh_res
 lazy from common.features.backups.recovery.refresh_restore import plan_refresh_by_restore as plan_refresh_by_restore
 lazy from common.features.backups.recovery.refresh_restore import refresh_restore_name as refresh_restore_name
 lazy from common.features.backups.recovery.restore_from import RestoreFields as RestoreFields
+lazy from common.features.backups.recovery.retirement_rules import report_retirement as report_retirement
 lazy from common.features.backups.recovery.rules import await_choice as await_choice
 lazy from common.features.backups.recovery.rules import await_search as await_search
 lazy from common.features.backups.recovery.rules import report_search as report_search
@@ -71,7 +72,6 @@ lazy from common.features.backups.recovery.search import Origin as Origin
 lazy from common.features.backups.recovery.search import SearchDriver as SearchDriver
 lazy from common.features.backups.recovery.search import listing_template as listing_template
 lazy from common.features.backups.recovery.unused_request import report_unused_request as report_unused_request
-lazy from common.features.backups.retirement.rules import report_retirement as report_retirement
 
 # isort: split
 # Supporting types

@@ -11,7 +11,7 @@ from common.cli.api import Object
 from common.cli.features.application import Application
 from common.cli.features.values import value
 from common.cli.terminal import Line, Styled
-from common.features.backups.retirement.gone import GoneHistory
+from common.features.backups.formats.gone import GoneHistory
 from common.features.classes.backups.histories import stored_histories
 from common.kube.resource import Resource
 from common.text import epoch

@@ -32,8 +32,8 @@ from common.cli.errors import FAILED, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.features.cluster import Cluster
 from common.cli.terminal import Line, Part, Styled
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, Listing, Listings
-from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.observation import class_secrets
 from common.features.backups.workloads.arguments import without_empty
 from common.features.backups.workloads.job_pods import inherited_patch

@@ -15,7 +15,7 @@ from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.features.backups.api import BackupLocation, Destination
 from common.features.backups.job_settings import JobSettings
-from common.features.backups.locations.records import ClusterName, cluster_locations, reported_locations, schedule_of
+from common.features.backups.location_records import ClusterName, cluster_locations, reported_locations, schedule_of
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource

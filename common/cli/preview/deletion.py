@@ -10,7 +10,7 @@ from common.control.operator import World
 from common.control.reconcile.bookkeeping import resource_key
 from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.api import SnapshotSchedule, StorageLocation
-from common.features.backups.locations.records import locations_of, schedule_of
+from common.features.backups.location_records import locations_of, schedule_of
 from common.features.classes.backups.platform_secrets import Purpose
 from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.features.recoverability.assessment import assess

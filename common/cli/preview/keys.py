@@ -2,8 +2,8 @@
 
 from common.cli.features.forecast import Edit
 from common.features.backups.api import BackupLocation, Destination
+from common.features.backups.location_records import schedule_of
 from common.features.backups.locations.history import History
-from common.features.backups.locations.records import schedule_of
 from common.features.backups.schedules.observe import find_missing_secrets
 from common.features.backups.schedules.observe_keys import observe_encryption_keys
 

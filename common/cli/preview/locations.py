@@ -9,8 +9,7 @@ from common.cli.preview.keys import lost_keys
 from common.cli.preview.retention import retention_losses
 from common.engine.forecast.result import DataLoss, Forecast
 from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule
-from common.features.backups.locations.history import History, copies_of
-from common.features.backups.locations.records import (
+from common.features.backups.location_records import (
     ClusterName,
     has_locations,
     locations_of,
@@ -19,6 +18,7 @@ from common.features.backups.locations.records import (
     schedule_of,
     schedules_of,
 )
+from common.features.backups.locations.history import History, copies_of
 from common.features.backups.schedules.observe import find_missing_secrets
 from common.features.backups.schedules.observed_locations import FormerLocation
 from common.features.classes.backups.grant import recorded_grant

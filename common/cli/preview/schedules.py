@@ -11,7 +11,7 @@ from common.cli.preview.worlds import Worlds
 from common.control.operator import World
 from common.engine.forecast.result import DataLoss
 from common.features.backups.api import SnapshotSchedule
-from common.features.backups.locations.records import ClusterName, schedules_of
+from common.features.backups.location_records import ClusterName, schedules_of
 from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.manifests.document import Document
 from common.resources.decode import decode

@@ -20,8 +20,8 @@ from common.control.operator import World
 from common.control.reconcile.bookkeeping import resource_key
 from common.features.backups.api import Destination
 from common.features.backups.job_settings import JobSettings
+from common.features.backups.location_records import ClusterName, locations_of, schedule_of
 from common.features.backups.locations.history import copies_of
-from common.features.backups.locations.records import ClusterName, locations_of, schedule_of
 from common.features.backups.one_time.restore import without_nulls
 from common.features.backups.recovery.consent import readers_of
 from common.features.backups.recovery.named_cluster import SourceAccess, source_secret

@@ -11,11 +11,11 @@ from common.control.plan import Condition, Plan, Reason
 from common.features.backups.api import SCHEDULES_FIELD
 from common.features.backups.copies.rules import copies_status, report_copies
 from common.features.backups.driver import Backups
-from common.features.backups.locations.records import locations_status
+from common.features.backups.location_records import locations_status
 from common.features.backups.recovery.carried_out import record_carried_out
+from common.features.backups.recovery.retirement_rules import report_retirement
 from common.features.backups.recovery.rules import report_search
 from common.features.backups.recovery.unused_request import report_unused_request
-from common.features.backups.retirement.rules import report_retirement
 from common.features.backups.schedules.risks import with_risks
 from common.features.backups.schedules.rules import (
     SCHEDULE_SUSPENDED,

@@ -24,7 +24,6 @@ from common.features.classes.admission import recovers_elsewhere
 from common.features.classes.backups.defaults import with_generation
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
-from common.features.classes.backups.surveyor import Surveyor
 from common.features.classes.choice import Choice, choose, is_default
 from common.features.classes.limits import is_new
 from common.features.classes.observe import crd_defaults, has_objects, observe_class, observe_missed_class
@@ -32,6 +31,7 @@ from common.features.classes.observe_limits import observe_violations
 from common.features.classes.observe_revisions import with_other_revisions
 from common.features.classes.report import class_condition, origin_annotation, schedule_settings_condition
 from common.features.classes.sharing.keeper import SourceAccessKeeper
+from common.features.classes.survey.surveyor import Surveyor
 from common.features.classes.waves.changes import with_backup_trial
 from common.json_types import JsonDict
 from common.keys import core_keys

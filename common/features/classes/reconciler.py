@@ -11,8 +11,8 @@ from common.control.plan import Plan
 from common.features.classes.admission import former_destinations, stable_spec
 from common.features.classes.api import ClassSpec
 from common.features.classes.backups.histories import Histories
-from common.features.classes.backups.surveyor import surveyed_histories
 from common.features.classes.rollout import ClassStatus, stored_rollout
+from common.features.classes.survey.surveyor import surveyed_histories
 from common.features.classes.waves import report
 from common.features.classes.waves.census import Census
 from common.features.classes.waves.decision import decide, is_halted

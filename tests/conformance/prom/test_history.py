@@ -5,7 +5,7 @@ import pytest
 from common.cli.backup.places import _former_places
 from common.cli.backup.subject import subject_of
 from common.cli.features.cluster import Cluster
-from common.features.backups.locations.records import ClusterName, recorded_locations
+from common.features.backups.location_records import ClusterName, recorded_locations
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at
 from prom_operator.api.v1 import KIND

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from common.features.backups.locations.records import ClusterName, cluster_locations
+from common.features.backups.location_records import ClusterName, cluster_locations
 from common.features.recoverability.evidence import STREAM_CONDITION
 from common.keys import class_keys, core_keys, user_keys
 from common.kube.resource import NAMESPACE, PVC, SECRET

@@ -9,7 +9,7 @@ from common.features.classes.backups.delivery import Delivery
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.owner import Decision
 from common.features.classes.backups.retirement import current_history
-from common.features.classes.backups.survey import Survey
+from common.features.classes.survey.destinations import Survey
 from common.kube.resource import NAMESPACE
 from common.kube.secrets import read_secret
 from common.resources.decode import with_class_record

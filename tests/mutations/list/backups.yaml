@@ -653,7 +653,7 @@
 
 - name: A revived cluster is listed as gone
   edits:
-  - file: common/features/classes/backups/survey.py
+  - file: common/features/classes/survey/destinations.py
     before: 'if not is_continued(one, branches)'
     after: 'if True'
   caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_a_cluster_on_retained_pvcs_is_no_longer_retired[sdk]
@@ -674,7 +674,7 @@
 
 - name: Backups expire before a successor in another namespace has its own
   edits:
-  - file: common/features/classes/backups/survey.py
+  - file: common/features/classes/survey/destinations.py
     before: 'if _succeeds(cluster, grant):'
     after: 'if cluster.metadata.namespace == grant.namespace and _succeeds(cluster, grant):'
   caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_nothing_expires_while_a_successor_in_another_namespace_has_no_backup[etcd]
@@ -688,7 +688,7 @@
 
 - name: A former location is not retired
   edits:
-  - file: common/features/backups/retirement/rules.py
+  - file: common/features/backups/recovery/retirement_rules.py
     before: 'for at in (*own, *former)'
     after: 'for at in own'
   caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_the_destination_of_a_former_class_is_retired_too
@@ -709,7 +709,7 @@
 
 - name: Retired backups vanish from the report with the Secret of their team
   edits:
-  - file: common/features/classes/backups/survey.py
+  - file: common/features/classes/survey/destinations.py
     before: 'found |= {one.namespace for one in known}'
     after: 'found |= set()'
   caught_by: tests/conformance/recoverable/test_retirement_keeps_data.py::test_backups_stay_listed_without_the_secret_of_their_team

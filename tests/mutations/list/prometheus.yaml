@@ -161,7 +161,7 @@
 
 - name: A PrometheusSnapshot with a long name has no history
   edits:
-  - file: common/features/backups/locations/records.py
+  - file: common/features/backups/location_records.py
     before: 'location.schedule | {"name": "unnamed"}'
     after: 'location.schedule'
   caught_by: tests/conformance/prom/test_history.py::test_the_backups_of_a_replaced_schedule_are_listed_until_they_have_expired

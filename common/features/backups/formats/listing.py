@@ -10,8 +10,8 @@ import msgspec
 from msgspec import Struct
 
 from common.features.backups.coverage import WHOLE, Coverage
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.retirement.gone import GoneHistory
 from common.limits.compression import decompress
 from common.text import epoch, timestamp
 

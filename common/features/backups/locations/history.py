@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.features.backups.api import BackupLocation, Retention, SnapshotSchedule, TimeSpan
-from common.features.backups.locations.records import ClusterName, schedule_of
+from common.features.backups.location_records import ClusterName, schedule_of
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.observation import SnapshotEntry
 from common.features.backups.schedules.observed_locations import FormerLocation

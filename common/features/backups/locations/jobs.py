@@ -14,8 +14,8 @@ from common.features.backups.api import BackupLocation, Retention, ScheduleStatu
 from common.features.backups.copies.objects import DEADLINE_SECONDS, copy_options, identity_conflict, with_target_access
 from common.features.backups.formats.report import CHECK_ACTION, PROGRAM
 from common.features.backups.lineage.model import Ancestry
+from common.features.backups.location_records import ClusterName, schedule_of
 from common.features.backups.locations.recall import recall_job_name
-from common.features.backups.locations.records import ClusterName, schedule_of
 from common.features.backups.recovery.search import Location, listing_template
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observed_copies import CopyPod

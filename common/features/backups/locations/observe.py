@@ -9,10 +9,10 @@ from common.control.operator import World
 from common.control.spec.accepted_spec import is_paused
 from common.features.backups.api import SnapshotSchedule, TimeSpan
 from common.features.backups.formats.report import LocationsResult
+from common.features.backups.location_records import ClusterName, has_locations, known_locations, schedules_of
 from common.features.backups.locations.history import History
 from common.features.backups.locations.jobs import LOCATIONS_APPLICATION, with_result
 from common.features.backups.locations.recall import with_recalled
-from common.features.backups.locations.records import ClusterName, has_locations, known_locations, schedules_of
 from common.features.backups.locations.server_history import ServerHistory
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.observe import JOB_NAME, end_time, find_missing_secrets, observe_job

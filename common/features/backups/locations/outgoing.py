@@ -6,7 +6,7 @@ Otherwise a mistyped bucket would end all backups.
 from msgspec.structs import replace
 
 from common.features.backups.api import Retention, SnapshotSchedule
-from common.features.backups.locations.records import schedule_as
+from common.features.backups.location_records import schedule_as
 from common.features.backups.schedules.observation import SCHEDULE_LABEL
 from common.features.backups.schedules.observed_locations import FormerLocation
 from common.features.backups.workloads.jobs import JobTemplate

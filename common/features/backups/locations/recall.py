@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.key import Key
 from common.features.backups.api import BackupLocation, Destination, SnapshotSchedule
-from common.features.backups.locations.records import ClusterName, schedule_of
+from common.features.backups.location_records import ClusterName, schedule_of
 from common.features.backups.schedules.observed_locations import LocationRun
 from common.features.backups.workloads.jobs import job_name
 from common.text import epoch, timestamp

@@ -10,8 +10,7 @@ import msgspec
 from msgspec import Struct
 
 from common.features.backups.api import BackupLocation, SnapshotSchedule
-from common.features.backups.locations.history import History
-from common.features.backups.locations.records import (
+from common.features.backups.location_records import (
     ClusterName,
     LocationsRecord,
     known_locations,
@@ -19,6 +18,7 @@ from common.features.backups.locations.records import (
     schedule_of,
     schedules_of,
 )
+from common.features.backups.locations.history import History
 from common.keys import core_keys
 from common.resources.kind import CustomResource
 

@@ -12,6 +12,7 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.formats.listing import (
     ARCHIVED,
     COMPLETE,
@@ -41,7 +42,6 @@ from common.features.backups.programs.entrypoint import (
 )
 from common.features.backups.programs.neighbors import find_neighbors
 from common.features.backups.recovery.search import NewestBackup
-from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.records import in_effect
 from common.features.backups.retirement.selection import of_predecessor, without_retired
 from common.features.backups.retirement.store import read_retirements

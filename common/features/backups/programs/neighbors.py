@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterator
 from itertools import islice
 
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.lineage.store import OWNER_MARKER, read_owner
-from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.measure import MAX_MEASURED_OBJECTS, split_history
 from common.features.backups.retirement.records import in_effect
 from common.features.backups.retirement.store import read_retirements

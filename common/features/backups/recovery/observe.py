@@ -13,9 +13,10 @@ from common.control.reporting.one_shot import is_tool_managed, started_restores
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
-from common.features.backups.locations.records import locations_of, schedule_of
+from common.features.backups.location_records import locations_of, schedule_of
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.features.backups.recovery.named_cluster import observe_named_cluster
+from common.features.backups.recovery.observe_retirement import has_retirement, observe_retirement
 from common.features.backups.recovery.progress import is_starting, of_other_revisions, reported
 from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
 from common.features.backups.recovery.search import (
@@ -27,7 +28,6 @@ from common.features.backups.recovery.search import (
     NewestBackup,
     SearchJob,
 )
-from common.features.backups.retirement.observe import has_retirement, observe_retirement
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.retirement.gone import GoneHistory
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.retirement.records import RETIREMENTS_FOLDER, RetirementRecord
 from common.storage.transfer.storage import STREAM_FOLDER, StoredObject
 from common.text import epoch, timestamp

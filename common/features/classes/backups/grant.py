@@ -10,7 +10,7 @@ from msgspec.structs import asdict, replace
 
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
-from common.features.backups.locations.records import location_secrets
+from common.features.backups.location_records import location_secrets
 from common.features.backups.recovery.consent import readers_of
 from common.features.backups.recovery.progress import of_other_revisions
 from common.features.backups.retirement.records import compact_time

@@ -6,7 +6,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Struct
 
-from common.features.backups.retirement.gone import GoneHistory
+from common.features.backups.formats.gone import GoneHistory
 from common.json_types import JsonMapping
 from common.resources.fields import doc
 

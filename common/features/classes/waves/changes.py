@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Refused
 from common.features.backups.api import SnapshotSchedule
-from common.features.backups.locations.records import ClusterName
+from common.features.backups.location_records import ClusterName
 from common.features.classes.api import ClassSpec
 from common.features.classes.backups.defaults import SCHEDULES
 from common.features.classes.backups.grant import recorded_grant

@@ -6,9 +6,9 @@ import pytest
 from common.control.key import Key
 from common.features.backups.api import Retention, SnapshotSchedule, TimeSpan
 from common.features.backups.formats.report import LocationsResult
+from common.features.backups.location_records import ClusterName, schedule_of
 from common.features.backups.locations.history import History
 from common.features.backups.locations.recall import recall_job_name, with_recalled
-from common.features.backups.locations.records import ClusterName, schedule_of
 from common.features.backups.schedules.observed_locations import LocationRun
 from common.text import epoch
 

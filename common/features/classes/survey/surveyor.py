@@ -14,8 +14,8 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.upkeep import Upkeep
 from common.control.verdict import RETIRED, failing_condition
-from common.features.backups.retirement.gone import GoneHistory
-from common.features.backups.retirement.rules import PENDING, RECORDED
+from common.features.backups.formats.gone import GoneHistory
+from common.features.backups.recovery.retirement_rules import PENDING, RECORDED
 from common.features.classes.backups.grant import recorded_grant, writes_to_class
 from common.features.classes.backups.histories import Histories, Memory, UnreadFolder, stored_histories
 from common.features.classes.backups.owner import Decision
@@ -24,8 +24,8 @@ from common.kube.client import Client
 from common.kube.lookup import Lookup
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch, format_names, timestamp
-lazy from common.features.classes.backups.expiry import ExpiryJobs
-lazy from common.features.classes.backups.survey import Outcome, Survey
+lazy from common.features.classes.survey.destinations import Outcome, Survey
+lazy from common.features.classes.survey.expiry import ExpiryJobs
 
 log = logging.getLogger(__name__)
 

@@ -18,8 +18,8 @@ from common.features.backups.api import ClientEncryption
 from common.features.backups.formats.report import EXPIRE_RETIRED_ACTION, PROGRAM, LocationsResult
 from common.features.backups.formats.result import decode_result
 from common.features.backups.job_settings import JobSettings
+from common.features.backups.recovery.observe_retirement import job_failure
 from common.features.backups.recovery.search import Location, listing_template
-from common.features.backups.retirement.observe import job_failure
 from common.features.backups.schedules.observe import JOB_NAME, job_image, termination_result
 from common.features.backups.workloads.jobs import build_job, job_name
 from common.features.classes.backups.api import ClassDestination

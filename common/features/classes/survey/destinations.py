@@ -7,15 +7,14 @@ from msgspec.structs import replace
 
 from common.control.errors.failures import failure_of
 from common.control.operator import World
+from common.features.backups.formats.gone import GoneHistory
 from common.features.backups.recovery.restore_from import read_request, restore_fields
 from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED, NOT_STARTED_EMPTY
-from common.features.backups.retirement.gone import GoneHistory
 from common.features.backups.retirement.measure import MAX_MEASURED_OBJECTS, split_history
 from common.features.backups.retirement.records import RetirementRecord, in_effect
 from common.features.backups.retirement.selection import is_continued
 from common.features.classes.backups.api import ClassBackups, ClassDestination
 from common.features.classes.backups.credentials import read_source
-from common.features.classes.backups.expiry import Expiry, ExpiryJobs
 from common.features.classes.backups.folder import (
     NamespaceFolder,
     kubernetes_cluster_id,
@@ -33,6 +32,7 @@ from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, Decisi
 from common.features.classes.backups.platform_secrets import PlatformSecrets
 from common.features.classes.backups.retirement import RETIREMENT_UNCLEAR, Team, settle_cluster, settle_team
 from common.features.classes.observe_schedules import effective_schedules
+from common.features.classes.survey.expiry import Expiry, ExpiryJobs
 from common.kube.errors import ApiError
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, ObjectMeta

@@ -26,7 +26,7 @@ from common.sdk.jobs import (
     select_snapshot,
 )
 from common.sdk.recovery import Inventory
-from common.sdk.storage import Storage, StoredObject
+from common.sdk.storage import ACCESS_DENIED, Ignoring, Storage, StoredObject
 from etcd_operator.backup.jobs.lineage import OtherBranches, other_branches, stream_inventory
 from etcd_operator.restore.jobs.replay.target import Target, add_target_options, target_from
 from etcd_operator.restore.jobs.replay.timelines import may_be_ahead_of_snapshots, read_timelines
@@ -43,7 +43,7 @@ _OUR_NAME = re.compile(rf"({_SAFETY})?/[^/]+|{_COREOS_NAME.pattern}")
 def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
     """Return all snapshots, or the selected one."""
     prefix = request.prefix
-    listed = (o for o in bucket.list_(prefix) if not o.key.endswith(HOLD_SUFFIX))
+    listed = (o for o in _objects(bucket, prefix) if not o.key.endswith(HOLD_SUFFIX))
     index = index_objects(
         [o for o in listed if _OUR_NAME.fullmatch(o.key.removesuffix(MANIFEST_SUFFIX)[len(prefix) :])]
     )
@@ -57,6 +57,13 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
         excluded = other_branches(StreamStore(bucket, prefix), request.owner_uid).excluded
         found = [snapshot for snapshot in found if snapshot.owner_uid not in excluded]
     return list(filter(None, [select_snapshot(found, request.select)])) if request.select else newest_first(found)
+
+
+def _objects(bucket: Storage, prefix: str) -> Sequence[StoredObject]:
+    """The keys of coreos/etcd-operator can be next to the folder, where a clone's credentials may not list."""
+    with Ignoring(ACCESS_DENIED):
+        return bucket.list_(prefix)
+    return bucket.list_(f"{prefix}/")
 
 
 def _coreos_backup(stored: StoredObject, prefix: str) -> StoredSnapshot | None:

@@ -12,6 +12,7 @@ from botocore.config import Config
 from botocore.exceptions import ClientError
 from msgspec.structs import astuple, replace
 
+from common.features.backups.programs.list_program import ListRequest
 from common.storage.backends.s3 import Bucket
 from common.storage.backends.s3_sts import AccessKeys, Folder, Role, assume_role, check_confinement, check_read_only
 from common.storage.failure import Failure
@@ -19,6 +20,7 @@ from common.storage.secret_keys import OWN_NAMES
 from common.storage.transfer.multipart import upload
 from common.storage.transfer.storage import BucketConfig
 from deploy.install.waiting import State, eventually
+from etcd_operator.backup.jobs.listing import read_snapshots
 from tests.integration.prom.loopback import Prometheus
 from tests.integration.prom.test_snapshot_program import Programs
 from tests.integration.snapshot.conftest import Snapshots
@@ -55,15 +57,15 @@ def folder_of(bucket, team):
     return Folder(bucket=bucket.bucket, path=f"teams/{team}", region=REGION, endpoint=bucket.url, ca=ca)
 
 
-def issue(bucket, team):
-    return asyncio.run(assume_role(PLATFORM, ROLE, folder_of(bucket, team)))[0]
+def issue(bucket, team, role=ROLE):
+    return asyncio.run(assume_role(PLATFORM, role, folder_of(bucket, team)))[0]
 
 
-def mounted(bucket, team, directory):
+def mounted(bucket, team, directory, role=ROLE):
     """Return the bucket as a Job of the team accesses it."""
     directory.mkdir(exist_ok=True)
     shutil.copy(bucket.server.ca, directory)
-    for name, value in zip(OWN_NAMES, astuple(issue(bucket, team)), strict=True):
+    for name, value in zip(OWN_NAMES, astuple(issue(bucket, team, role)), strict=True):
         (directory / name).write_text(value)
     view = copy(bucket)
     view.keys = directory
@@ -125,6 +127,20 @@ def test_etcd_is_backed_up_pruned_and_restored_by_its_team_alone(bucket, etcd, t
     other = Snapshots(tmp_path, etcd, mounted(bucket, "team", tmp_path / "other"))
     assert choose(other, tmp_path, f"--prefix={prefix}")["reason"] == "AccessDenied"
     assert other.take(prefix=prefix)["reason"] == "AccessDenied"
+
+
+def test_a_clone_of_etcd_lists_and_restores_with_read_access_to_one_prefix(bucket, etcd, tmp_path):
+    prefix = "teams/team-a/db"
+    etcd.fill(5)
+    key = Snapshots(tmp_path, etcd, mounted(bucket, "team-a", tmp_path / "own")).take(prefix=prefix)["taken"][0]
+    stored = bucket.files()
+    view = mounted(bucket, "team-a/db", tmp_path / "clone", replace(ROLE, read_only=True))
+    place = BucketConfig(bucket=bucket.bucket, endpoint=bucket.url, credentials=str(view.keys))
+    assert [one.key for one in read_snapshots(Bucket(place), ListRequest(place=place, prefix=prefix))] == [key]
+    clone = Snapshots(tmp_path, etcd, view)
+    volume = Volume(tmp_path, clone, etcd, choose(clone, tmp_path, f"--prefix={prefix}")["chosen"])
+    assert volume.start()
+    assert (volume.keys("data"), bucket.files()) == (5, stored)
 
 
 def test_the_streamer_stores_a_continuous_backup(bucket, etcd, tmp_path):

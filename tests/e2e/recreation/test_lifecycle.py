@@ -21,7 +21,8 @@ from tests.e2e.dump import dump
 from tests.e2e.prom.conftest import GROUP
 from tests.e2e.recreation import backup
 from tests.e2e.recreation.application import V1
-from tests.e2e.recreation.test_two_teams import BUCKET, CLASS, PROGRAMS, SCHEDULE, platform_manifests, retry
+from tests.e2e.recreation.programs import EtcdProgram, PrometheusProgram, SearchProgram
+from tests.e2e.recreation.test_two_teams import BUCKET, CLASS, SCHEDULE, platform_manifests, retry
 from tests.support.cli import install_user_roles, user_kubeconfig
 from tests.support.crds import await_crd
 from tests.support.minio import REGION, MinIO
@@ -32,7 +33,18 @@ TIMEOUT_SECONDS = 600
 KINDS = ((V1, "EtcdCluster"), (V1, "ElasticsearchCluster"), (GROUP, "Prometheus"))
 OWN_BUCKET = "team"
 SECOND_BUCKET = "second"
+REPLICAS = {"auto_expand_replicas": "0-1"}
 SHARE = "triad.dev/share-backups-with"
+
+
+class IndexProgram(SearchProgram):
+    """Writes to a plain index. A refresh deletes a data stream, and the local image lacks the API for that."""
+
+    def install(self):
+        self._ask("PUT", "/_index_template/orders", {"index_patterns": ["orders"], "template": {"settings": REPLICAS}})
+
+
+PROGRAMS = (EtcdProgram, IndexProgram, PrometheusProgram)
 
 
 class Platform:
@@ -143,9 +155,8 @@ class Team:
             retry(program.write, number)
 
     def orders(self):
-        """The schema of the search program includes the order -1."""
         self.await_condition("Available")
-        return [retry(program.read) - {-1} for program in self.programs]
+        return [retry(program.read) for program in self.programs]
 
     def await_condition(self, type_, text=""):
         def reported(api_version, kind):

@@ -4,6 +4,7 @@ import base64
 import json
 import os
 import time
+from datetime import UTC, datetime, timedelta
 from functools import partial
 
 import boto3
@@ -305,16 +306,11 @@ def clone(production, staging):
     staging.write(100)
     production.write(4)
     production.await_backups(SECOND_BUCKET)
-    due = time.gmtime(time.time() + 60)
-    staging.restore_from = {"clone": source, "schedule": f"{due.tm_min} {due.tm_hour} * * *"}
+    due = datetime.now(UTC) + timedelta(minutes=1)
+    staging.restore_from = {"clone": source, "schedule": f"{due.minute} {due.hour} * * *"}
     staging.apply()
-
-    def refreshed():
-        found = staging.orders()
-        return State(found == [{1, 2, 3, 4}, {1, 2, 3, 4}, {1, 2, 3, 4, 100}], str(found))  # Prometheus only adds
-
-    eventually(refreshed, TIMEOUT_SECONDS, "the refresh")
-    staging.await_condition("Refreshed")
+    staging.await_condition("Refreshed", f"is at {due + timedelta(days=1):%Y-%m-%dT%H:%M}")
+    assert staging.orders() == [{1, 2, 3, 4}, {1, 2, 3, 4}, {1, 2, 3, 4, 100}]  # Prometheus only adds samples
 
     step("withdraw the consent")
     production.annotations = {}

@@ -55,7 +55,7 @@ COMPILED_APPLICATION_TESTS = (
     *_files("integration/prom", "alert_scenarios alertmanager_delivery alertmanager_pods alerts amtool each_field"),
     *_files("integration/prom", "handwritten pods_start promql promtool reloads replica_choice snapshot_formats"),
     *_files("integration/prom", "route_matching snapshot_logs snapshot_program template_files undelivered verdicts"),
-    *_files("integration/prom", "backfill scrape_causes why_rules"),
+    *_files("integration/prom", "backfill refresh scrape_causes why_rules"),
     *_files("integration/snapshot", "backup bad_links bucket_options contract copies copies_scheduled encryption"),
     *_files("integration/snapshot", "etcd_lineage full_bucket identity import_source leaderless listing login"),
     *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),

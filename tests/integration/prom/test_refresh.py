@@ -13,6 +13,7 @@ AHEAD_MINUTES = 3
 """The clone's samples after the source's last share a record with earlier ones, so a block gets them too."""
 
 
+@pytest.mark.compiled
 @pytest.mark.timeout(900)  # a server compacts and loads new blocks only once a minute
 def test_refreshes_store_each_sample_once(start, config, tmp_path):  # noqa: F811
     source = start("source")
